@@ -205,16 +205,17 @@ final class Agent implements AutoCloseable {
     private void ask(Collection<Duty> about, Predicate<Member> whom) {
         var letters = new HashMap<Map.Entry<Member, InetSocketAddress>, List<Note>>();
         for (var duty : about) {
-            note(duty).ifPresent(
-                    note -> duty.owners().entrySet().stream().filter(o -> whom.test(o.getKey())).forEach(owner -> {
-                        if (owner.getKey().equals(self())) {
-                            writers.execute(() -> read(self(), note).ifPresent(a -> answered(self(), a, false)));
-                        } else {
-                            letters.computeIfAbsent(owner, _ -> new ArrayList<>()).add(note);
-                        }
-                    }));
+            note(duty).ifPresent(note -> duty.owners().entrySet().stream().filter(o -> whom.test(o.getKey()))
+                    .forEach(owner -> letters.computeIfAbsent(owner, _ -> new ArrayList<>()).add(note)));
         }
-        letters.forEach((to, notes) -> send(to.getValue(), notes, marks.getOrDefault(to.getKey(), 0L)));
+        letters.forEach((to, notes) -> {
+            if (to.getKey().equals(self())) {
+                // One task, like a letter of another node: there are more groups than writers.
+                writers.execute(() -> notes.forEach(n -> read(self(), n).ifPresent(a -> answered(self(), a, false))));
+            } else {
+                send(to.getValue(), notes, marks.getOrDefault(to.getKey(), 0L));
+            }
+        });
     }
 
     private Optional<Note> note(Duty duty) {

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +31,8 @@ final class DutyFolder {
     private final Path folder;
     /** As it was read last, by group. */
     private final Map<String, String> known = new HashMap<>();
+    /** Nobody else writes here: while this is not set, there is nothing to read. */
+    private final AtomicBoolean changed = new AtomicBoolean(true);
 
     DutyFolder(Path folder) throws IOException {
         this.folder = Files.createDirectories(folder);
@@ -40,14 +43,33 @@ final class DutyFolder {
         var file = folder.resolve(duty.group());
         var text = DutyFile.write(duty);
         if (!Files.exists(file) || !WholeFile.text(file).equals(text)) {
-            WholeFile.write(file, text);
+            try {
+                WholeFile.write(file, text);
+            } finally {
+                changed.set(true);
+            }
         }
     }
 
-    void remove(String group) throws IOException { WholeFile.delete(folder.resolve(group)); }
+    void remove(String group) throws IOException {
+        try {
+            WholeFile.delete(folder.resolve(group));
+        } finally {
+            changed.set(true);
+        }
+    }
 
     /** What has changed since it was asked last. What can't be read is told of once, and what stood there before counts. */
     News news() throws IOException {
+        try {
+            return changed.getAndSet(false) ? read() : new News(List.of(), Set.of());
+        } catch (IOException e) {
+            changed.set(true);
+            throw e;
+        }
+    }
+
+    private News read() throws IOException {
         var told = new ArrayList<Duty>();
         var gone = new HashSet<>(known.keySet());
         try (var files = Files.newDirectoryStream(folder, f -> !WholeFile.half(f))) {
@@ -73,5 +95,8 @@ final class DutyFolder {
     }
 
     /** What stands there of a group is news again. */
-    void again(String group) { known.remove(group); }
+    void again(String group) {
+        known.remove(group);
+        changed.set(true);
+    }
 }

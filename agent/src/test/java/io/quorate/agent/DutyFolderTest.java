@@ -59,6 +59,19 @@ class DutyFolderTest {
     }
 
     @Test
+    void the_disk_is_read_only_once_something_was_written() throws IOException {
+        duties.news();
+        Files.delete(dir.resolve("duties").resolve(VOTES.group()));
+        assertThat(duties.news().gone()).isEmpty();
+
+        var next = new Duty(VOTES.group(), VOTES.name(), VOTES.key(), VOTES.owners(), 4, Optional.empty(), false, 2,
+                Map.of(), Set.of());
+        duties.put(next);
+
+        assertThat(duties.news().told()).containsExactly(next);
+    }
+
+    @Test
     void a_group_that_is_gone_is_told_of_once() throws IOException {
         duties.news();
         duties.remove(RUNS.group());

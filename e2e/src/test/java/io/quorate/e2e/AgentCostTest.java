@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -63,14 +63,15 @@ class AgentCostTest {
                                     .message("g" + i, "ReadyToFailOver").contains("has lost its votes")));
 
             var before = plane.audit().mark();
-            // First Java still compiles what runs often.
-            for (var when : List.of("at first", "later")) {
+            // A round takes some 40 s. In the first ones Java still compiles what runs often.
+            for (var round = 1; round <= Integer.getInteger("rounds", 2); round++) {
                 var asked = nodes.cluster.questions();
                 var agent = new Spent("io.quorate.agent.Main");
                 var guard = new Spent("io.quorate.agent.Guard");
                 Awaitility.await("each agent has asked the operator again").atMost(Duration.ofMinutes(2))
                         .until(() -> nodes.cluster.questions() >= asked + 6);
-                System.out.printf("with %d groups an agent has %s; its guard has %s: %s%n", GROUPS, agent, guard, when);
+                System.out.printf("with %d groups an agent has %s; its guard has %s: round %d%n", GROUPS, agent, guard,
+                        round);
             }
             assertThat(plane.audit().since(before)).filteredOn(w -> w.user().contains(Cluster.INSTALLED))
                     .filteredOn(w -> !w.resource().equals("leases")).isEmpty();
@@ -82,16 +83,15 @@ class AgentCostTest {
 
         private final String program;
         private final long began = System.nanoTime();
-        private final double before;
+        private final Map<ProcessHandle, Duration> before;
 
         private Spent(String program) {
             this.program = program;
-            before = seconds();
+            before = processes().collect(Collectors.toMap(p -> p, Spent::processor));
         }
 
-        private double seconds() {
-            return processes().mapToDouble(p -> p.info().totalCpuDuration().orElse(Duration.ZERO).toMillis() / 1000.0)
-                    .sum();
+        private static Duration processor(ProcessHandle process) {
+            return process.info().totalCpuDuration().orElseThrow();
         }
 
         private Stream<ProcessHandle> processes() {
@@ -111,10 +111,11 @@ class AgentCostTest {
 
         @Override
         public String toString() {
-            var all = processes().toList();
-            return "%d MiB resident and takes %.1f %% of a core".formatted(
+            var all = before.keySet();
+            var most = all.stream().mapToLong(p -> processor(p).minus(before.get(p)).toNanos()).max().orElseThrow();
+            return "%d MiB resident and takes %.2f %% of a core".formatted(
                     all.stream().mapToLong(Spent::resident).max().orElseThrow(),
-                    100 * (seconds() - before) / all.size() / ((System.nanoTime() - began) / 1e9));
+                    100.0 * most / (System.nanoTime() - began));
         }
     }
 }
