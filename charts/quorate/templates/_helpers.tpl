@@ -69,6 +69,30 @@ objectSelector:
 {{/* "true" where each node has an agent. A release from before has no such values with --reuse-values. An operator outside the
 cluster is reached only by an address that somebody names. */}}
 {{- define "quorate.agent" -}}
+{{- if and (include "quorate.agentWanted" .) (not (include "quorate.agentRefused" .)) }}true{{ end }}
+{{- end }}
+
+{{/* Why the cluster would refuse the agents' pods, so that --wait would never end. Agents that are there stay: pods wait for them. */}}
+{{- define "quorate.agentRefused" -}}
+{{- if not (hasKey . "agentRefused") }}{{/* The cluster is asked once. */}}
+{{- $_ := set . "agentRefused" "" }}
+{{- if and (include "quorate.agentWanted" .) (ne .Release.Namespace "kube-system") (not (lookup "storage.k8s.io/v1" "CSIDriver" "" "quorate.io")) }}
+{{- $level := lookup "v1" "Namespace" "" .Release.Namespace | dig "metadata" "labels" "pod-security.kubernetes.io/enforce" "" }}
+{{- if not $level }}
+{{- range (lookup "v1" "Node" "" "").items }}
+{{- if dig "status" "nodeInfo" "osImage" "" . | hasPrefix "Talos" }}
+{{- $_ := set $ "agentRefused" "Talos enforces the Pod Security Standard baseline" }}
+{{- end }}
+{{- end }}
+{{- else if and (ne $level "privileged") (not (.Capabilities.APIVersions.Has "security.openshift.io/v1")) }}{{/* OpenShift sets the label by what is bound there. */}}
+{{- $_ := set . "agentRefused" (printf "the namespace enforces the Pod Security Standard %s" $level) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- .agentRefused }}
+{{- end }}
+
+{{- define "quorate.agentWanted" -}}
 {{- $agent := .Values.agent | default dict }}
 {{- if and $agent.enabled (or .Values.operator.enabled $agent.operatorURL) }}true{{ end }}
 {{- end }}

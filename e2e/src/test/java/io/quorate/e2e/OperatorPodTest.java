@@ -39,7 +39,7 @@ class OperatorPodTest {
             var began = Instant.now();
             plane.helm("install", "quorate", "../charts/quorate", "--namespace", Cluster.INSTALLED, "--wait", "--set",
                     "operator.image.repository=" + OperatorImage.REPOSITORY, "--set-string",
-                    "operator.image.tag=" + OperatorImage.TAG, "--set", "agent.enabled=false");
+                    "operator.image.tag=" + OperatorImage.TAG);
             try (var story = new Story(cluster, "shop")) {
                 story.beginsWithFencing();
                 System.out.printf("from helm install to the first active group: %d s%n",

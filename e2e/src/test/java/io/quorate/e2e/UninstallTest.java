@@ -18,11 +18,15 @@ class UninstallTest {
 
     private static final String STRICT = "src/test/resources/strict-admission.yaml";
 
-    @Test
-    void what_is_needed_stays_and_what_is_not_goes(@TempDir Path dir) {
-        try (var plane = ControlPlane.start(dir.resolve("plane"),
+    static ControlPlane strict(Path dir) {
+        return ControlPlane.start(dir.resolve("plane"),
                 ControlPlane.Options.quick(Binaries.ready(System.out::println)).withApiServerArgs(
                         "--admission-control-config-file=" + Path.of(STRICT).toAbsolutePath()));
+    }
+
+    @Test
+    void what_is_needed_stays_and_what_is_not_goes(@TempDir Path dir) {
+        try (var plane = strict(dir);
                 var node = new KwokNode(plane, "one")) {
             node.boot();
             plane.helm("install", "quorate", CHART, "--namespace", Cluster.INSTALLED, "--create-namespace");
