@@ -83,6 +83,7 @@ public final class AgentBook implements Agents {
     /** By node, the uids of groups that it has to do with. */
     private final Map<String, Set<String>> byNode = new HashMap<>();
     private final Reach reach;
+    private final Namesakes namesakes;
     private final Supplier<Duration> clock;
 
     /** @param groups uids */
@@ -102,6 +103,7 @@ public final class AgentBook implements Agents {
         this.terms = terms;
         this.clock = clock;
         reach = new Reach(clock);
+        namesakes = new Namesakes(clock);
     }
 
     /** A group was looked at. */
@@ -136,6 +138,12 @@ public final class AgentBook implements Agents {
     synchronized OptionalLong epoch(String uid) {
         var group = groups.get(uid);
         return group == null ? OptionalLong.empty() : OptionalLong.of(group.record().epoch());
+    }
+
+    /** A node's agent asks: whether another does so under the same name. */
+    synchronized Optional<Namesakes.Clash> clash(String node, AgentReport report) {
+        return namesakes.asks(report.agent(node).member(), report.address(),
+                Lists.any(report.groups(), g -> !g.guards().isEmpty() || !g.loose().isEmpty()));
     }
 
     /**

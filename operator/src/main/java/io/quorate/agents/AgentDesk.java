@@ -89,7 +89,11 @@ public final class AgentDesk implements HttpHandler {
         AgentReport report;
         try {
             report = AgentReport.read(question);
-            hear(leader, node, report);
+            var refusal = hear(leader, node, report);
+            if (refusal.isPresent()) {
+                answer(exchange, HttpURLConnection.HTTP_CONFLICT, refusal.get());
+                return;
+            }
         } catch (IllegalArgumentException e) {
             answer(exchange, HttpURLConnection.HTTP_BAD_REQUEST, "no report of an agent: " + e.getMessage());
             return;
@@ -98,10 +102,20 @@ public final class AgentDesk implements HttpHandler {
                 Json.write(tell(leader, node, report, exchange.getLocalAddress(), PATIENCE)));
     }
 
-    /** Groups of which a node's agent says something new are looked at. */
-    public static void hear(Leader leader, String node, AgentReport report) {
-        leader.book().heard(node, report).forEach(leader::look);
-        leader.heard(report.known().isEmpty());
+    /**
+     * Groups of which a node's agent says something new are looked at.
+     *
+     * @return why this agent is not heard, and is to be told nothing
+     */
+    public static Optional<String> hear(Leader leader, String node, AgentReport report) {
+        var clash = leader.book().clash(node, report);
+        var refusal = clash.filter(c -> !c.first()).map(Namesakes.Clash::words);
+        if (refusal.isEmpty()) {
+            leader.book().heard(node, clash.map(c -> report.withTrouble(c.words())).orElse(report))
+                    .forEach(leader::look);
+            leader.heard(report.known().isEmpty());
+        }
+        return refusal;
     }
 
     /**

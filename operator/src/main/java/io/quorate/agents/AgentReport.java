@@ -69,6 +69,8 @@ public record AgentReport(long number, String address, int port, String known, L
         }
     }
 
+    AgentReport withTrouble(String other) { return new AgentReport(number, address, port, known, groups, other); }
+
     Orders.Agent agent(String node) {
         return new Orders.Agent(new Member(node, number), new InetSocketAddress(InetAddress.ofLiteral(address), port));
     }

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 final class Reach {
 
     /** An agent asks again after 20 s at the latest. */
-    private static final Duration LATELY = Duration.ofSeconds(30);
+    static final Duration LATELY = Duration.ofSeconds(30);
     /** Agents look for another operator each second. */
     private static final Duration FIRST_WORDS = Duration.ofSeconds(10);
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.core.Given;
+import io.quorate.core.licence.Member;
 import io.quorate.core.licence.Terms;
+import io.quorate.core.record.GroupRecord;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.Recorded;
 import io.quorate.record.Json;
@@ -115,6 +117,21 @@ class AgentDeskTest {
     void what_is_no_report_is_refused_in_words(String report) throws Exception {
         assertThat(ask("Bearer token of w1", report)).returns(400, HttpResponse::statusCode)
                 .satisfies(r -> assertThat(r.body()).startsWith("no report of an agent: "));
+    }
+
+    @Test
+    void of_two_machines_with_one_name_the_first_speaks_for_the_node() throws Exception {
+        var second = Json.write(new AgentReport(2, "10.0.0.2", 7412, "", List.of(), null));
+        ask("Bearer token of w1", REPORT);
+        ask("Bearer token of w1", second);
+        ask("Bearer token of w1", REPORT);
+
+        assertThat(ask("Bearer token of w1", second)).returns(409, HttpResponse::statusCode).satisfies(
+                r -> assertThat(r.body()).contains("10.0.0.1", "10.0.0.2", "are both called w1"));
+        assertThat(book.await("w1", "", Duration.ZERO).duties().get("group-uid").owners())
+                .containsOnlyKeys(new Member("w1", 1));
+        assertThat(book.testimony("group-uid", GroupRecord.EMPTY.withOwners(List.of("w1"))).absent().get("w1"))
+                .contains("are both called w1");
     }
 
     @Test

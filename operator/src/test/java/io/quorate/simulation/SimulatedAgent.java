@@ -139,7 +139,10 @@ final class SimulatedAgent {
             operator = next;
             said = report;
             saidAt = now();
-            AgentDesk.hear(next.agents(), machine.node, report);
+            if (AgentDesk.hear(next.agents(), machine.node, report).isPresent()) {
+                saidAt = saidAt.minus(PATIENCE);
+                return;
+            }
         }
         try {
             var answer = AgentDesk.tell(next.agents(), machine.node, report, machine.address, Duration.ZERO);

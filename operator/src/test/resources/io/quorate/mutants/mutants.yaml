@@ -597,6 +597,7 @@
 - {rule: no new epoch begins while its pod stops, file: core/rules/NewVoters.java, find: "&& ClaimReview.underWay(s).isEmpty()", replace: ""}
 - {rule: a node keeps what it has promised until there is a later epoch, file: agents/AgentDesk.java, find: "orElse(0) > g.epoch()", replace: "orElse(0) >= g.epoch()"}
 - {rule: what an operator has not looked at yet is not gone, file: agents/AgentDesk.java, find: "leader.gone(g.name(), g.uid())", replace: "true"}
+- {rule: a second machine does not speak for a node, file: agents/AgentDesk.java, find: "if (refusal.isEmpty()) {", replace: "if (true) {"}
 - {rule: the token of somebody else is that of no agent, file: agents/AgentTokens.java, find: ".filter(u -> user.equals(u.getUsername()))", replace: ""}
 - {rule: a token for somebody else says nothing here, file: agents/AgentTokens.java, find: ".filter(_ -> status.getAudiences().contains(AUDIENCE))", replace: ""}
 - {rule: a new operator learns by whose votes a group runs, file: agents/AgentBook.java, find: ".or(() -> learnt(uid, record)).or(group::licence)", replace: ".or(group::licence)"}

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * Machines that vote, in time as it passes: clocks go wrong by up to 1 %, messages are lost, late and doubled, nodes are cut off,
- * agents and machines start anew, disks are lost. Somebody tells any node to run the group under any epoch, as operators do
+ * agents and machines start anew, disks are lost, two machines have one name. Somebody tells any node to run the group under any epoch, as operators do
  * whose records are old. In the end all is well again, and one is told so last.
  */
 final class VotingSimulation {
@@ -65,7 +65,11 @@ final class VotingSimulation {
         ending = random.nextInt(3) == 0;
         terms = terms();
         voters = LicenceTest.voters(random.nextBoolean() ? NODES : NODES - 2);
-        for (var member : LicenceTest.voters(NODES)) {
+        var members = new ArrayList<>(LicenceTest.voters(NODES));
+        if (random.nextBoolean()) {
+            members.add(new Member(members.getFirst().node(), random.nextLong()));
+        }
+        for (var member : members) {
             var node = new Node(member);
             node.rate = random.nextDouble(0.99, 1.01);
             node.booted = -random.nextLong(1_000_000_000);
