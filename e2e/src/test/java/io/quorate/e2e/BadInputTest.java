@@ -40,7 +40,7 @@ class BadInputTest {
                 new Wrong("a grace below a kubelet's", "{nodes: [a, b], failover: {gracePeriod: 5s}}",
                         "spec.failover.gracePeriod", "from 12s to 1h"),
                 new Wrong("no duration", "{nodes: [a, b], failover: {gracePeriod: soon}}",
-                        "spec.failover.gracePeriod", "soon"),
+                        "spec.failover.gracePeriod", "soon", "such as 20s or 1m30s"),
                 new Wrong("a duration in words", "{nodes: [a, b], failover: {gracePeriod: 30 seconds}}",
                         "spec.failover.gracePeriod", "30 seconds"),
                 new Wrong("a duration in days", "{nodes: [a, b], failover: {gracePeriod: 0.01d}}",
@@ -285,9 +285,13 @@ class BadInputTest {
     @Test
     void a_pod_for_a_group_that_does_not_exist_waits_and_its_event_says_why(Scene scene) {
         scene.operator();
+        scene.kubectl("run", "of-no-group", "--image=none", "--overrides",
+                "{\"metadata\":{\"labels\":{\"quorate.io/group\":\"\"}},"
+                        + "\"spec\":{\"schedulingGates\":[{\"name\":\"quorate.io/quorum\"}]}}");
         scene.create(STATEFUL_SET);
 
         scene.awaitEvent("GroupNotFound");
+        scene.kubectl("delete", "pod", "of-no-group");
 
         assertThat(scene.events()).filteredOn(e -> e.getReason().equals("GroupNotFound")).singleElement()
                 .satisfies(

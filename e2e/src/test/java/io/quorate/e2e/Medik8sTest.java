@@ -10,11 +10,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The operators of medik8s are asked with the fields that their CRDs have, and answer with the conditions that they write. */
+/**
+ * The operators of medik8s are asked with the fields that their CRDs have, and answer with the conditions that they write. The CRDs here
+ * are extracts; {@code -Dmedik8s.crds=FOLDER} takes the whole ones, as their repositories have them in {@code config/crd/bases}.
+ */
 @OnCluster
 class Medik8sTest {
 
@@ -106,22 +110,28 @@ class Medik8sTest {
 
         /** As a group's node is lost. */
         void isAskedFor(Scene scene) {
-            install(scene);
-            scene.create(GROUP + "  fencing: {evidence: [NodeFenced]}", STATEFUL_SET);
-            scene.operator();
-            scene.awaitActive(1);
+            guards(scene, GROUP + "  fencing: {evidence: [NodeFenced]}");
             scene.node(1).crash();
             scene.until("it is asked for", s -> !objects(s).isEmpty());
         }
 
+        void guards(Scene scene, String resourceGroup) {
+            install(scene);
+            scene.create(resourceGroup, STATEFUL_SET);
+            scene.operator();
+            scene.awaitActive(1);
+        }
+
         private void install(Scene scene) {
             var singular = name().toLowerCase(Locale.ROOT);
-            scene.create(CRD.formatted(singular, group, name(), schema, CONDITIONS),
-                    CRD.formatted(singular + "template", group, name() + "Template",
-                            "{type: object, properties: {template: {type: object, properties: {spec: " + schema
-                                    + "}}}}",
-                            "{type: object}"),
-                    RIGHTS.formatted(group));
+            Optional.ofNullable(System.getProperty("medik8s.crds")).ifPresentOrElse(
+                    folder -> scene.kubectl("apply", "--server-side", "-f", folder),
+                    () -> scene.create(CRD.formatted(singular, group, name(), schema, CONDITIONS),
+                            CRD.formatted(singular + "template", group, name() + "Template",
+                                    "{type: object, properties: {template: {type: object, properties: {spec: " + schema
+                                            + "}}}}",
+                                    "{type: object}")));
+            scene.create(RIGHTS.formatted(group));
             scene.until("the template is there", s -> {
                 s.create("""
                         apiVersion: %s/v1alpha1
@@ -161,6 +171,28 @@ class Medik8sTest {
 
         scene.awaitActive(2);
         assertThat(scene.group().getStatus().history().getFirst()).returns("NodeFenced", h -> h.evidence());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SelfNodeRemediation", "FenceAgentsRemediation"})
+    void none_is_begun_beside_that_of_node_health_check(Remediation kind, Scene scene) {
+        kind.guards(scene, GROUP);
+        scene.node(1).crash();
+        scene.create("""
+                apiVersion: %s/v1alpha1
+                kind: %s
+                metadata:
+                  name: $1-x7k2p
+                  annotations: {remediation.medik8s.io/node-name: $1, remediation.medik8s.io/template-name: default}
+                spec: %s
+                """.formatted(kind.group, kind, kind.declared));
+
+        scene.until("the fence waits for it",
+                s -> FencingTest.fence(s).flatMap(Fences::condition).orElseThrow().getMessage().contains("x7k2p"));
+        scene.declareOff(1);
+
+        scene.awaitActive(2);
+        assertThat(kind.objects(scene)).hasSize(1);
     }
 
     /** On bare metal the next machine may have the old name. */
