@@ -1060,9 +1060,10 @@ spec:
                       only where machines are deleted before their nodes, for kubectl
                       delete node looks the same. SelfFenced: its node has halted
                       it by itself, because the agents of the group''s other nodes
-                      withhold their votes; NodeFenced includes it, unless another
-                      node can write to one of its volumes. Unfenced, alone: two may
-                      run. Empty: none.'
+                      withhold their votes; that rests on clocks, and on a machine
+                      that is not paused. Unfenced, alone: two may run. Empty: none.
+                      Absent: NodeFenced, OutOfService, Attested, and SelfFenced unless
+                      another node can write to a volume of the pod.'
                     items:
                       enum:
                       - Attested

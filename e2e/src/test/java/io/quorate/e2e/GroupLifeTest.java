@@ -53,6 +53,39 @@ class GroupLifeTest {
         scene.awaitEvent("Adopted");
     }
 
+    @Test
+    void a_pod_is_adopted_only_once_no_partition_keeps_the_template_without_the_label(Scene scene) {
+        scene.create(RUNNING.replace("type: OnDelete", "rollingUpdate: {partition: 1}"), GROUP);
+        scene.until("it runs", s -> Scene.ready(s.pod()));
+        var uid = scene.pod().getMetadata().getUid();
+        label(scene);
+        scene.kubectlAs("editor", "label", "pod", "db-0", "quorate.io/group=db");
+        scene.operator();
+        assertThat(scene.awaitReason("Stalled", "InvalidWorkload")).contains("partition is 1");
+
+        scene.kubectl("patch", "statefulset", "db", "-p",
+                "spec: {updateStrategy: {type: OnDelete, rollingUpdate: null}}");
+
+        scene.awaitActive(2);
+        assertThat(scene.pod().getMetadata().getUid()).isEqualTo(uid);
+    }
+
+    @Test
+    void the_pod_of_a_paused_deployment_is_not_adopted(Scene scene) {
+        scene.create(Scene.DEPLOYMENT.replace(", quorate.io/group: db}", "}").replace("containers:",
+                "nodeSelector: {kubernetes.io/hostname: $2}\n      containers:"), GROUP);
+        scene.until("it runs", s -> Scene.ready(s.pod()));
+        scene.kubectl("patch", "deployment", "db", "-p",
+                "spec: {paused: true, template: {metadata: {labels: {quorate.io/group: db}}}}");
+        scene.kubectlAs("editor", "label", "pod", "-l", "app=db", "quorate.io/group=db");
+        scene.operator();
+        assertThat(scene.awaitReason("Stalled", "InvalidWorkload")).endsWith("rollout resume deployment/db");
+
+        scene.kubectl("rollout", "resume", "deployment/db");
+
+        scene.awaitActive(2);
+    }
+
     static void label(Scene scene) {
         scene.kubectl("patch", "statefulset", "db", "--type=merge", "-p",
                 "{\"spec\":{\"template\":{\"metadata\":{\"labels\":{\"quorate.io/group\":\"db\"}}}}}");

@@ -250,23 +250,6 @@ class PoliciesTest {
         assertThat(scene.awaitReason("Stalled", "WriteRefused")).contains("exceeded quota: few");
         scene.kubectl("delete", "quota", "few");
         scene.awaitActive(1);
-
-        scene.create("""
-                apiVersion: admissionregistration.k8s.io/v1
-                kind: ValidatingWebhookConfiguration
-                metadata: {name: $0}
-                webhooks:
-                - name: none.example.com
-                  admissionReviewVersions: [v1]
-                  sideEffects: None
-                  namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: $0}}
-                  clientConfig: {service: {namespace: $0, name: none}}
-                  rules: [{apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [pods]}]
-                """);
-        scene.kubectl("delete", "pod", "db-0", "--wait=false");
-        assertThat(scene.awaitReason("Stalled", "WriteRefused")).contains("failed calling webhook");
-        scene.kubectl("delete", "validatingwebhookconfiguration", "$0");
-        scene.awaitActive(1);
     }
 
     @Test

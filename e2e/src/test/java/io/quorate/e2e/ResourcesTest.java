@@ -172,6 +172,51 @@ class ResourcesTest {
         assertThat(scene.group().getStatus().history().getFirst().reason()).isEqualTo("InstanceNotReady");
     }
 
+    /** It is deleted as soon as it has ended, well or not. */
+    @Test
+    void what_comes_after_a_job_starts_only_if_that_had_succeeded_before_it_went(Scene scene) {
+        var job = of("schema", WorkloadsTest.JOB).replace("podReplacementPolicy: Failed", "ttlSecondsAfterFinished: 0");
+        scene.create(GROUP + "  resources: [{name: schema}, {name: db, after: [schema]}]\n",
+                job.replace("labels: {", "labels: {kwok.quorate.io/never-ready: 'true', "));
+        scene.operator();
+        scene.until("it runs", s -> KwokNode.runs(of(s, "schema").orElseThrow()));
+        scene.kubectl("patch", "job", "db", "-p", "spec: {activeDeadlineSeconds: 1}");
+        scene.until("it is gone",
+                s -> s.condition("Stalled").orElseThrow().getMessage().contains("was not seen to succeed"));
+        scene.create(DATABASE);
+        scene.until("the database is there", s -> Scene.gated(s.pod()));
+        scene.awaitRenewals(3);
+        assertThat(scene.pod()).matches(Scene::gated);
+        scene.kubectl("delete", "statefulset", "db");
+
+        scene.create(job.replace("labels: {", "labels: {kwok.quorate.io/done: 'true', "));
+        scene.until("it has run, and is gone", s -> s.kubectl("get", "jobs,pods", "-o", "name").isEmpty());
+        scene.create(DATABASE);
+
+        scene.awaitActive(1);
+    }
+
+    @Test
+    void a_job_that_was_ready_counts_when_it_is_gone_and_another_does_not(Scene scene) {
+        var group = GROUP + """
+                  resources:
+                  - {name: schema, ref: {apiVersion: batch/v1, kind: Job, name: %s}}
+                  - {name: db, after: [schema]}
+                """;
+        scene.create(group.formatted("db"), DATABASE,
+                WorkloadsTest.JOB.replace("quorate.io/group: db", "kwok.quorate.io/done: 'true'"));
+        scene.operator();
+        scene.awaitActive(1);
+        scene.kubectl("delete", "job", "db");
+        scene.kubectl("cordon", "$1");
+        scene.kubectl("delete", "pod", "db-0");
+        scene.awaitActive(2);
+
+        scene.create(group.formatted("next"));
+
+        scene.until("it is missed", s -> message(s, "schema").equals("Job next does not exist; create it"));
+    }
+
     private static void awaitBoth(Scene scene, int number) {
         scene.until("both run on node " + number, s -> s.condition("Ready").orElseThrow().getStatus().equals("True")
                 && s.group().getStatus().activeNode().equals(s.node(number).name())

@@ -115,6 +115,7 @@ final class Declarations {
     private static FencingPolicy fencing(Optional<FencingSpec> spec) {
         return new FencingPolicy(spec.map(FencingSpec::evidence).orElse(ACCEPTED).stream()
                 .map(k -> Evidence.Kind.valueOf(k.name())).collect(Collectors.toSet()),
+                spec.map(FencingSpec::evidence).isPresent(),
                 span(spec.map(FencingSpec::stopTimeout), Duration.ofSeconds(30)));
     }
 

@@ -51,22 +51,30 @@ final class IdleReading {
         };
     }
 
-    /** A CronJob that is to make the first one. */
+    /** @param finished whether the Job that made the last pod had done its work before it went */
+    Workload afterJob(String namespace, String group, String resource, String job, boolean finished) {
+        if (finished) {
+            return new Workload.Done("Job " + job + " has done its work, and is gone", false);
+        }
+        return scheduled(namespace, group, resource) instanceof Workload.Done next
+                ? next
+                : new Workload.Failed("Job " + job + " is gone, and was not seen to succeed: create it again", false);
+    }
+
+    /** A CronJob that is to make the next one. */
     Workload scheduled(String namespace, String group, String resource) {
         return api.cronJobs(namespace).stream()
                 .filter(c -> names(c.getSpec().getJobTemplate().getSpec().getTemplate(), group, resource)).findFirst()
-                .<Workload>map(c -> new Workload.Done("CronJob " + c.getMetadata().getName() + " has not run yet"))
+                .<Workload>map(
+                        c -> new Workload.Done("CronJob " + c.getMetadata().getName() + " waits for its next run",
+                                false))
                 .orElseGet(Workload.None::new);
     }
 
     private Workload job(String namespace, Workload.Valid last, Instant since, Predicate<PodTemplateSpec> names) {
-        var found = api.job(namespace, last.name());
-        if (found.isEmpty()) {
-            // Most are cleared away after their end.
-            return new Workload.Done("Job " + last.name() + " is gone: it has ended, or was deleted");
-        }
-        return found.filter(j -> names.test(j.getSpec().getTemplate())).map(j -> ended(j).orElseGet(
-                () -> next(last, j.getMetadata(), events(namespace, last, since), since)))
+        return api.job(namespace, last.name()).filter(j -> names.test(j.getSpec().getTemplate()))
+                .map(j -> ended(j).orElseGet(
+                        () -> next(last, j.getMetadata(), events(namespace, last, since), since)))
                 .orElseGet(Workload.None::new);
     }
 
@@ -86,11 +94,13 @@ final class IdleReading {
         var conditions = Optional.ofNullable(job.getStatus()).map(s -> s.getConditions()).orElse(List.of()).stream()
                 .filter(c -> "True".equals(c.getStatus())).toList();
         if (conditions.stream().anyMatch(c -> c.getType().equals("Complete"))) {
-            return Optional.of(new Workload.Done(name + " has ended: Complete"));
+            return Optional.of(new Workload.Done(name + " has ended: Complete", true));
         }
+        var again = job.getMetadata().getOwnerReferences().stream().anyMatch(o -> o.getKind().equals("CronJob"));
         return conditions.stream().filter(c -> c.getType().equals("Failed")).findFirst()
                 .<Workload>map(c -> new Workload.Failed(name + " has ended: Failed"
-                        + Optional.ofNullable(c.getMessage()).map(m -> ", " + m).orElse("")))
+                        + Optional.ofNullable(c.getMessage()).map(m -> ", " + m).orElse("")
+                        + (again ? "" : "; delete it, and create it again"), again))
                 .or(() -> Optional.ofNullable(job.getSpec().getSuspend()).filter(s -> s)
                         .map(s -> new Workload.Idle(name + ": spec.suspend is true; set false to run it")));
     }

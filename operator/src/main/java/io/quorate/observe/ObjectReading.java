@@ -35,29 +35,37 @@ final class ObjectReading {
     }
 
     /**
-     * @param followed whether what waits for it has run already
+     * @param finished the Job that the record says has been ready for this resource
      * @throws Expressions.Invalid if the resource's expression cannot be compiled
      */
-    Readiness of(String namespace, ResourceSpec resource, boolean followed) throws Expressions.Invalid {
+    Readiness of(String namespace, ResourceSpec resource, Optional<String> finished) throws Expressions.Invalid {
         var ref = resource.ref();
         var what = ref.kind() + " " + ref.name();
+        var job = Optional.of(ref.name()).filter(_ -> "batch/v1 Job".equals(ref.apiVersion() + " " + ref.kind()));
+        var before = job.filter(_ -> job.equals(finished));
         try {
             var found = api.object(ref.apiVersion(), ref.kind(), namespace, ref.name());
-            if (found.isEmpty() && followed && "batch/v1 Job".equals(ref.apiVersion() + " " + ref.kind())) {
-                // It had done its work then, and most are cleared away afterwards.
-                return new Readiness(true, "");
+            // A hook of Helm runs again under its name, and is deleted as soon as it has succeeded: only a failure takes back what was.
+            var still = before.filter(_ -> found.filter(ObjectReading::failed).isEmpty());
+            if (still.isPresent() && found.filter(o -> !o.isMarkedForDeletion()).isEmpty()) {
+                return new Readiness(true, "", still);
             }
             var problem = found.isEmpty()
                     ? Optional.of("does not exist; create it")
                     : problem(namespace, resource, found.get());
-            return new Readiness(problem.isEmpty(), problem.map(p -> what + " " + p).orElse(""));
+            return new Readiness(problem.isEmpty(), problem.map(p -> what + " " + p).orElse(""),
+                    problem.isEmpty() && !failed(found.get()) ? job : still);
         } catch (ApiException e) {
             if (e.code() != HttpURLConnection.HTTP_FORBIDDEN) {
                 throw e;
             }
             return new Readiness(false, what + " may not be read by Quorate: allow get of its kind in a ClusterRole"
-                    + " labelled quorate.io/watched: \"true\"");
+                    + " labelled quorate.io/watched: \"true\"", before);
         }
+    }
+
+    private static boolean failed(GenericKubernetesResource job) {
+        return conditions(job).anyMatch(c -> "Failed".equals(c.get("type")) && "True".equals(c.get("status")));
     }
 
     private Optional<String> problem(String namespace, ResourceSpec resource, GenericKubernetesResource object)

@@ -189,7 +189,7 @@ public final class Observer {
                             ? workloads.first(declared.namespace(), declared.name(), r.name(),
                                     api.workloads(declared.namespace(), declared.name()))
                             : workloads.of(declared.namespace(), declared.name(), r.name(), own, last,
-                                    stopped(record, r.name()));
+                                    stopped(record, r.name()), record.finished().containsKey(r.name()));
                 }));
     }
 
@@ -258,7 +258,7 @@ public final class Observer {
         var revision = labels == null ? null : labels.get("controller-revision-hash");
         return revision != null && PodReading.gated(pod) && Optional.ofNullable(made.get(PodReading.resource(pod)))
                 .orElseGet(() -> workloads.of(declared.namespace(), declared.name(), PodReading.resource(pod),
-                        List.of(pod), Optional.empty(), Instant.EPOCH))
+                        List.of(pod), Optional.empty(), Instant.EPOCH, false))
                 .revision().filter(r -> !r.equals(revision)).isPresent();
     }
 

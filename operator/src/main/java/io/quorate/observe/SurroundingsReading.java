@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** Reads what a group depends on beyond its own nodes and pods; a group that declares no such thing costs no read. */
 final class SurroundingsReading {
@@ -34,8 +33,7 @@ final class SurroundingsReading {
     Surroundings of(ResourceGroup group, Declaration declared, GroupRecord record, Collection<ObservedNode> nodes,
             List<Relocation> asked, Testimony testimony, Set<String> shared, Optional<String> refusing, Instant now) {
         var readiness = new HashMap<String, Readiness>();
-        var wrong = objects(group, readiness, object -> record.workloads().keySet().stream()
-                .anyMatch(declared.dependents(object)::contains));
+        var wrong = objects(group, readiness, record.finished());
         return new Surroundings(readiness, Map.of(), Declarations.window(group, now),
                 others.of(declared, nodes), rivals.of(declared, record, nodes, now),
                 asked.stream().map(RelocationReading::sight).toList(), testimony, shared, wrong, refusing);
@@ -44,21 +42,21 @@ final class SurroundingsReading {
     /**
      * Fills in how ready each object is; returns what is wrong with the first expression that nothing can meet.
      *
-     * @param followed whether what waits for it has run already
+     * @param finished by resource, the Job that has been ready
      */
     private Optional<String> objects(ResourceGroup group, Map<String, Readiness> readiness,
-            Predicate<String> followed) {
+            Map<String, String> finished) {
         Optional<String> wrong = Optional.empty();
         for (var resource : Optional.ofNullable(group.getSpec().resources()).orElse(List.of())) {
+            var job = Optional.ofNullable(finished.get(resource.name()));
             try {
                 if (resource.ref() != null) {
-                    readiness.put(resource.name(), objects.of(group.getMetadata().getNamespace(), resource,
-                            followed.test(resource.name())));
+                    readiness.put(resource.name(), objects.of(group.getMetadata().getNamespace(), resource, job));
                 }
             } catch (Expressions.Invalid e) {
                 var why = "spec.resources[" + resource.name() + "].readiness.expression cannot be evaluated: "
                         + e.getMessage() + "; correct it: what comes after " + resource.name() + " waits";
-                readiness.put(resource.name(), new Readiness(false, why));
+                readiness.put(resource.name(), new Readiness(false, why, job));
                 wrong = wrong.or(() -> Optional.of(why));
             }
         }

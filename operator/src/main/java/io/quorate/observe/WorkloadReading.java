@@ -70,7 +70,7 @@ final class WorkloadReading {
     }
 
     private static final String APPS = "apps/v1";
-    private static final String JOB = "Job";
+    private static final String JOB = Workload.JOB;
     private static final Set<String> OWN = Set.of("v1", APPS, "batch/v1");
 
     private static final Found NONE = new Found(new Workload.None());
@@ -88,11 +88,14 @@ final class WorkloadReading {
      *
      * @param last what made the one that was let through last: as long as it makes them, others do not take its place
      * @param since when that one had stopped
+     * @param finished whether it had done the work of a Job
      */
     Found of(String namespace, String group, String resource, List<Pod> pods, Optional<Workload.Valid> last,
-            Instant since) {
+            Instant since, boolean finished) {
         if (pods.isEmpty()) {
-            return last.map(w -> new Found(idle.of(namespace, group, resource, w, since))).orElse(NONE);
+            return last.map(w -> new Found(w.kind().equals(JOB) && api.job(namespace, w.name()).isEmpty()
+                    ? idle.afterJob(namespace, group, resource, w.name(), finished)
+                    : idle.of(namespace, group, resource, w, since))).orElse(NONE);
         }
         var makers = new LinkedHashMap<Pod, Controller>();
         for (var pod : pods) {
@@ -110,7 +113,7 @@ final class WorkloadReading {
             return aside(new Found(next.get()), makers, former.get(), resource);
         }
         return next.flatMap(_ -> former).or(() -> single(makers, former))
-                .map(own -> aside(check(namespace, group, own), makers, own, resource))
+                .map(own -> aside(check(namespace, group, own, makers), makers, own, resource))
                 .orElseGet(() -> invalid("several workloads carry the group's label ("
                         + String.join(", ", all.stream().map(Controller::words).toList())
                         + "): keep the label in one pod template" + parts(resource)));
@@ -190,13 +193,14 @@ final class WorkloadReading {
                 : Optional.of(direct);
     }
 
-    private Found check(String namespace, String group, Controller controller) {
+    private Found check(String namespace, String group, Controller controller, Map<Pod, Controller> makers) {
         var name = controller.name();
+        var pods = makers.keySet().stream().filter(p -> makers.get(p).equals(controller)).toList();
         return switch (controller.own()) {
-            case "StatefulSet" -> api.statefulSet(namespace, name).map(s -> statefulSet(s, controller, group))
+            case "StatefulSet" -> api.statefulSet(namespace, name).map(s -> statefulSet(s, controller, group, pods))
                     .orElse(NONE);
             case "Deployment" ->
-                api.deployment(namespace, name).map(d -> deployment(d, controller, group)).orElse(NONE);
+                api.deployment(namespace, name).map(d -> deployment(d, controller, group, pods)).orElse(NONE);
             case JOB -> api.job(namespace, name).map(j -> job(j, controller, group)).orElse(NONE);
             case Workload.POD -> new Found(new Workload.Valid(controller.kind(), name));
             default -> invalid(controller.words()
@@ -210,29 +214,26 @@ final class WorkloadReading {
         return found(controller, problem, Optional.empty(), job.getSpec().getSelector(), Optional.empty());
     }
 
-    private static Found statefulSet(StatefulSet set, Controller controller, String group) {
-        var update = set.getSpec().getUpdateStrategy();
-        var rolling = update == null ? null : update.getRollingUpdate();
-        var partition = rolling == null ? 0 : Objects.requireNonNullElse(rolling.getPartition(), 0);
-        var newest = partition == 0 && set.getStatus() != null
-                && Objects.equals(set.getStatus().getObservedGeneration(), set.getMetadata().getGeneration())
-                        ? Optional.ofNullable(set.getStatus().getUpdateRevision())
-                        : Optional.<String>empty();
+    private static Found statefulSet(StatefulSet set, Controller controller, String group, List<Pod> pods) {
         var problem = tooMany(controller, "replicas", set.getSpec().getReplicas())
-                .or(() -> unlabelled(controller, set.getSpec().getTemplate(), group));
+                .or(() -> unlabelled(controller, set.getSpec().getTemplate(), group))
+                .or(() -> HeldRollout.problem(set, pods));
         var first = set.getSpec().getOrdinals() == null ? null : set.getSpec().getOrdinals().getStart();
-        return found(controller, problem, newest, set.getSpec().getSelector(),
+        return found(controller, problem, HeldRollout.revision(set), set.getSpec().getSelector(),
                 Optional.of(controller.name() + "-" + Objects.requireNonNullElse(first, 0)));
     }
 
-    private static Found deployment(Deployment deployment, Controller controller, String group) {
+    private Found deployment(Deployment deployment, Controller controller, String group, List<Pod> pods) {
+        var sets = pods.stream().flatMap(p -> controller(p).stream())
+                .flatMap(owner -> api.replicaSet(deployment.getMetadata().getNamespace(), owner.getName()).stream());
         var problem = tooMany(controller, "replicas", deployment.getSpec().getReplicas())
                 .or(() -> surges(deployment.getSpec().getStrategy())
                         ? Optional.of(controller.words() + ": spec.strategy starts the new pod beside the old one; set"
                                 + " Recreate: kubectl -n " + deployment.getMetadata().getNamespace()
                                 + " patch deployment " + controller.name()
                                 + " -p '{\"spec\":{\"strategy\":{\"type\":\"Recreate\",\"rollingUpdate\":null}}}'")
-                        : unlabelled(controller, deployment.getSpec().getTemplate(), group));
+                        : unlabelled(controller, deployment.getSpec().getTemplate(), group))
+                .or(() -> HeldRollout.problem(deployment, sets));
         return found(controller, problem, Optional.empty(), deployment.getSpec().getSelector(), Optional.empty());
     }
 

@@ -88,7 +88,8 @@ final class GroupFormat {
                 keys.json("avoided", new TypeReference<List<AvoidedJson>>() {
                 }, l -> Field.list("avoided", l).stream().map(GroupFormat::avoidance).toList()),
                 keys.json("history", new TypeReference<List<DecidedJson>>() {
-                }, l -> Field.list("history", l).stream().map(GroupFormat::decided).toList()), Optional.empty());
+                }, l -> Field.list("history", l).stream().map(GroupFormat::decided).toList()), Optional.empty(),
+                Map.of());
         GroupSense.contradiction(record).ifPresent(c -> {
             throw keys.wrong(c.part(), c.what());
         });

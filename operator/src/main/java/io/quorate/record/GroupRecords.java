@@ -49,12 +49,15 @@ public final class GroupRecords {
         try {
             UnreadableRecord.expectOwn(map, "group");
             var data = Optional.ofNullable(map.getData()).orElse(Map.of());
-            var votes = Optional.ofNullable(map.getMetadata().getAnnotations())
-                    .map(a -> a.get(MandateFormat.ANNOTATION));
+            var annotations = Optional.ofNullable(map.getMetadata().getAnnotations());
+            var votes = annotations.map(a -> a.get(MandateFormat.ANNOTATION));
+            var finished = annotations.map(a -> a.get(FinishedFormat.ANNOTATION));
             var text = new HashMap<>(data);
             votes.ifPresent(v -> text.put(MandateFormat.ANNOTATION, v));
+            finished.ifPresent(f -> text.put(FinishedFormat.ANNOTATION, f));
             var record = last.record(map.getMetadata().getNamespace() + "/" + group, groupUid, text, () -> {
-                var read = GroupFormat.read(data, group, groupUid);
+                var read = GroupFormat.read(data, group, groupUid)
+                        .withFinished(finished.map(FinishedFormat::read).orElse(Map.of()));
                 return votes.map(MandateFormat::read).map(read::under).orElse(read);
             });
             return new Recorded.Present(record, map.getMetadata().getFinalizers().contains(FINALIZER));
@@ -78,6 +81,10 @@ public final class GroupRecords {
                 .withData(GroupFormat.write(meta.getName(), meta.getUid(), next));
         next.mandate().ifPresent(m -> map.editMetadata()
                 .addToAnnotations(MandateFormat.ANNOTATION, MandateFormat.write(m)).endMetadata());
+        if (!next.finished().isEmpty()) {
+            map.editMetadata().addToAnnotations(FinishedFormat.ANNOTATION, FinishedFormat.write(next.finished()))
+                    .endMetadata();
+        }
         if (rebuilt) {
             map.editMetadata().addToAnnotations(REBUILT, clock.instant().toString()).endMetadata();
         }

@@ -90,8 +90,9 @@ public final class Given {
         return switch (words[0]) {
             case "none" -> new Workload.None();
             case "idle:" -> new Workload.Idle(words[1]);
-            case "done:" -> new Workload.Done(words[1]);
-            case "failed:" -> new Workload.Failed(words[1]);
+            case "done:" -> new Workload.Done(words[1], words[1].endsWith("Complete"));
+            case "failed:" -> new Workload.Failed(words[1], false);
+            case "failed-this-time:" -> new Workload.Failed(words[1], true);
             case "refused", "woken" -> {
                 var told = words[1].split(" ago: |: ", 3);
                 yield new Workload.Refused((Workload.Valid) workload(told[1]), told[2], NOW.minus(span(told[0])),

@@ -87,7 +87,7 @@ final class GivenGroup {
         var accepts = g.has("accepts")
                 ? Given.texts(g.get("accepts")).stream().map(Evidence.Kind::valueOf).collect(Collectors.toSet())
                 : Set.of(Evidence.Kind.NodeFenced, Evidence.Kind.OutOfService, Evidence.Kind.Attested);
-        return new FencingPolicy(accepts, Given.span(g.path("stopTimeout").asText("30s")));
+        return new FencingPolicy(accepts, g.has("accepts"), Given.span(g.path("stopTimeout").asText("30s")));
     }
 
     /** {@code db}, {@code exporter after db}, {@code service object after db}; {@code within 5m}: its start timeout. */

@@ -33,7 +33,7 @@ final class GivenRecord {
     static Recorded read(JsonNode r, Declaration declared) {
         if (r == null) {
             return new Recorded.Present(new GroupRecord(0, declared.nodes(), Optional.empty(), Given.EARLIER,
-                    List.of(), Map.of(), List.of(), List.of(), List.of(), Optional.empty()), true);
+                    List.of(), Map.of(), List.of(), List.of(), List.of(), Optional.empty(), Map.of()), true);
         }
         if (r.isTextual()) {
             return r.asText().startsWith("absent")
@@ -42,7 +42,7 @@ final class GivenRecord {
         }
         Given.only(r,
                 Set.of("epoch", "owners", "claim", "since", "instances", "workloads", "failures", "avoided", "history",
-                        "votes", "kept"));
+                        "votes", "finished", "kept"));
         var epoch = r.path("epoch").asLong();
         var claim = Optional.ofNullable(r.get("claim")).map(c -> claim(epoch, c.asText()));
         var owners = r.has("owners") ? Given.texts(r.get("owners")) : declared.nodes();
@@ -53,7 +53,9 @@ final class GivenRecord {
                 Given.texts(r.path("failures")).stream().map(GivenRecord::failures).toList(),
                 Given.texts(r.path("avoided")).stream().map(GivenRecord::avoidance).toList(),
                 Given.texts(r.path("history")).stream().map(GivenRecord::decided).toList(),
-                Optional.ofNullable(r.get("votes")).map(v -> GivenVotes.mandate(v, epoch, owners))),
+                Optional.ofNullable(r.get("votes")).map(v -> GivenVotes.mandate(v, epoch, owners)),
+                r.path("finished").propertyStream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().asText()))),
                 r.path("kept").asBoolean(true));
     }
 

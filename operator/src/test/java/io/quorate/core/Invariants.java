@@ -198,7 +198,8 @@ final class Invariants {
         var around = state.surroundings();
         return before.mandate().filter(m -> m.pods().contains(pod)).flatMap(Mandate::licence)
                 .filter(l -> around.testimony().sealed().filter(l::equals).isPresent()).isPresent()
-                && (!around.shared().contains(pod) || state.declared().accepts(Evidence.Kind.SelfFenced));
+                && (!around.shared().contains(pod) && !state.declared().fencing().named()
+                        || state.declared().accepts(Evidence.Kind.SelfFenced));
     }
 
     private void gate(ObservedPod pod, String node, long epoch) {

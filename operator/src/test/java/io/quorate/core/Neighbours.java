@@ -54,7 +54,7 @@ final class Neighbours {
             this.declared = declared;
             record = new GroupRecord(0, declared.nodes(), Optional.empty(), now, List.of(), Map.of(), List.of(),
                     List.of(),
-                    List.of(), Optional.empty());
+                    List.of(), Optional.empty(), Map.of());
         }
     }
 

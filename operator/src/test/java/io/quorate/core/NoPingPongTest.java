@@ -39,7 +39,7 @@ class NoPingPongTest {
                     QuorumPolicy.MAJORITY, StartupPolicy.FIRST_AVAILABLE,
                     new FailoverPolicy(failover, Duration.ofSeconds(20), Optional.empty(), Optional.empty()),
                     new FailbackPolicy(failback, Duration.ZERO, false),
-                    new FencingPolicy(java.util.Set.of(Evidence.Kind.OutOfService), Duration.ofSeconds(30)),
+                    new FencingPolicy(java.util.Set.of(Evidence.Kind.OutOfService), true, Duration.ofSeconds(30)),
                     List.of(Resource.MAIN), kind.map(k -> new Constraint(k, other, required)).stream().toList(),
                     Optional.empty(), false);
         }

@@ -108,13 +108,13 @@ final class SmallWorld {
                         start.held() ? Claim.State.HELD : Claim.State.RELEASED, NOW, "NodeSilent"));
         record = new GroupRecord(EPOCH, names, claim, NOW, instances,
                 Map.of("main", new Workload.Valid("Deployment", "db")), List.of(), List.of(), List.of(),
-                Optional.empty());
+                Optional.empty(), Map.of());
         for (int i = 0; i < names.size(); i++) {
             nodeRecords.put(names.get(i), nodeRecord(i));
         }
         declared = new Declaration("shop", "db", "group-uid", names, Declaration.Run.ALWAYS, 0, start.policy(),
                 StartupPolicy.FIRST_AVAILABLE, FailoverPolicy.nextInOrder(GRACE), FailbackPolicy.NEVER,
-                new FencingPolicy(Set.of(Evidence.Kind.NodeFenced, Evidence.Kind.OutOfService), LONG),
+                new FencingPolicy(Set.of(Evidence.Kind.NodeFenced, Evidence.Kind.OutOfService), false, LONG),
                 List.of(Resource.MAIN), List.of(), Optional.empty(), false);
     }
 

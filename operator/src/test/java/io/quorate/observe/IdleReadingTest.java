@@ -42,12 +42,30 @@ class IdleReadingTest {
     void a_job_that_has_done_its_work_is_told_from_one_that_failed() {
         create("Job", "suspend: false", MAIN, "{conditions: [{type: Complete, status: 'True'}]}");
 
-        assertThat(read("Job", "main")).isEqualTo(new Workload.Done("Job db has ended: Complete"));
+        assertThat(read("Job", "main")).isEqualTo(new Workload.Done("Job db has ended: Complete", true));
         client.batch().v1().jobs().inNamespace("shop").withName("db").delete();
-        assertThat(read("Job", "main")).isInstanceOf(Workload.Done.class);
+        assertThat(read("Job", "main")).isEqualTo(new Workload.None());
         create("Job", "suspend: true", MAIN, "{conditions: [{type: SuccessCriteriaMet, status: 'True'}, "
                 + "{type: Failed, status: 'True', message: too often}]}");
-        assertThat(read("Job", "main")).isEqualTo(new Workload.Failed("Job db has ended: Failed, too often"));
+        assertThat(read("Job", "main")).isEqualTo(
+                new Workload.Failed("Job db has ended: Failed, too often; delete it, and create it again", false));
+        client.batch().v1().jobs().inNamespace("shop").withName("db").edit(j -> j.edit().editMetadata()
+                .addNewOwnerReference().withKind("CronJob").endOwnerReference().endMetadata().build());
+        assertThat(read("Job", "main")).isEqualTo(new Workload.Failed("Job db has ended: Failed, too often", true));
+    }
+
+    @Test
+    void a_job_that_is_gone_has_failed_unless_it_is_known_to_have_finished_or_comes_again() {
+        var reading = new IdleReading(new KubernetesApi(client, "quorate-system"));
+        assertThat(reading.afterJob("shop", "orders-db", "main", "db", true)).isInstanceOf(Workload.Done.class);
+        assertThat(reading.afterJob("shop", "orders-db", "main", "db", false))
+                .isEqualTo(new Workload.Failed("Job db is gone, and was not seen to succeed: create it again", false));
+
+        client.resource("---\n{apiVersion: batch/v1, kind: CronJob, metadata: {namespace: shop, name: nightly},"
+                + " spec: {jobTemplate: {spec: {template: {metadata: {labels: " + MAIN + "}}}}}}").create();
+
+        assertThat(reading.afterJob("shop", "orders-db", "main", "db", false))
+                .isEqualTo(new Workload.Done("CronJob nightly waits for its next run", false));
     }
 
     @Test

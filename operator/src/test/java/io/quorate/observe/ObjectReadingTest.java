@@ -47,12 +47,25 @@ class ObjectReadingTest {
     }
 
     /** Kubernetes deletes it some time after its end, and so does Helm. */
-    @Test
-    void a_job_that_is_gone_had_finished_if_what_waits_for_it_has_run() {
-        assertThat(read("batch/v1", "Job", "object.status.succeeded > 0", true).yes()).isTrue();
-        assertThat(read("batch/v1", "Job", "object.status.succeeded > 0", false))
-                .isEqualTo(new Readiness(false, "Job x does not exist; create it"));
-        assertThat(read("v1", "Service", null, true).yes()).isFalse();
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            gone                                           | x     | true  | x
+            gone                                           |       | false |
+            gone                                           | other | false |
+            {succeeded: 1}                                 |       | true  | x
+            {active: 1}                                    |       | false |
+            {active: 1}                                    | x     | false | x
+            {conditions: [{type: Failed, status: 'True'}]} | x     | false |
+            """)
+    void a_job_that_is_gone_is_ready_if_that_very_one_was(String status, String before, boolean ready, String after) {
+        kinds("/apis/batch/v1", kind("jobs", "Job"));
+        if (!status.equals("gone")) {
+            create("batch/v1", "Job", "status: " + status);
+        }
+
+        assertThat(read("batch/v1", "Job", "object.status.succeeded > 0", Optional.ofNullable(before)))
+                .returns(ready, Readiness::yes).returns(Optional.ofNullable(after), Readiness::finished);
+        assertThat(read("v1", "Service", null, Optional.ofNullable(before)).yes()).isFalse();
     }
 
     private Readiness read(String apiVersion, String kind) {
@@ -60,16 +73,16 @@ class ObjectReadingTest {
     }
 
     private Readiness read(String apiVersion, String kind, String expression) {
-        return read(apiVersion, kind, expression, false);
+        return read(apiVersion, kind, expression, Optional.empty());
     }
 
-    private Readiness read(String apiVersion, String kind, String expression, boolean followed) {
+    private Readiness read(String apiVersion, String kind, String expression, Optional<String> finished) {
         try {
             return new ObjectReading(new KubernetesApi(client, "quorate-system")).of("shop",
                     new ResourceSpec("x", null, null,
                             new ObjectRefSpec(apiVersion, kind, "x"),
                             Optional.ofNullable(expression).map(ReadinessSpec::new).orElse(null)),
-                    followed);
+                    finished);
         } catch (Expressions.Invalid e) {
             return new Readiness(false, "invalid: " + e.getMessage());
         }

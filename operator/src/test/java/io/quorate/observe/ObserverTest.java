@@ -191,7 +191,7 @@ class ObserverTest {
         var group = client.resources(ResourceGroup.class).inNamespace("shop").withName("db").get();
         groupRecords.write(group, Optional.empty(), new GroupRecord(1, List.of("w1", "w2", "w3"), Optional.empty(),
                 Instant.EPOCH, List.of(instance(uid, "db-0", "w9"), instance("another", "db-1", "w8")), Map.of(),
-                List.of(), List.of(), List.of(), Optional.empty()), true);
+                List.of(), List.of(), List.of(), Optional.empty(), Map.of()), true);
 
         assertThat(observe().pods()).extracting(ObservedPod::name).containsExactly("db-0");
         assertThat(observe().nodes()).containsOnlyKeys("w1", "w2", "w3", "w8", "w9");
@@ -202,7 +202,8 @@ class ObserverTest {
     void a_fence_on_which_a_proof_would_rest_is_asked_for() {
         var group = client.resources(ResourceGroup.class).inNamespace("shop").withName("db").get();
         groupRecords.write(group, Optional.empty(), new GroupRecord(1, List.of("w1"), Optional.empty(), Instant.EPOCH,
-                List.of(instance("u1", "db-0", "w1")), Map.of(), List.of(), List.of(), List.of(), Optional.empty()),
+                List.of(instance("u1", "db-0", "w1")), Map.of(), List.of(), List.of(), List.of(), Optional.empty(),
+                Map.of()),
                 true);
         fence("'True', reason: MethodSucceeded");
         var told = LastTold.of(client);

@@ -110,6 +110,35 @@ class WorkloadReadingTest {
     }
 
     @Test
+    void a_paused_deployment_makes_its_next_pod_as_it_made_the_last() {
+        controller("Deployment", "db", "{paused: true, strategy: {type: Recreate}, " + LABELLED + "}");
+        var pod = replicaSetOf("db");
+
+        assertProblem("Deployment db: spec.paused is true", pod);
+
+        client.apps().replicaSets().inNamespace("shop").withName("db-1").edit(s -> s.edit().withNewSpec()
+                .withNewTemplate().withNewMetadata().addToLabels("quorate.io/group", "orders-db").endMetadata()
+                .endTemplate().endSpec().build());
+        assertThat(read(pod).workload()).isEqualTo(new Workload.Valid("Deployment", "db"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, db-1, false", "0, db-2, false", "1, db-2, true"})
+    void a_partition_keeps_the_template_of_a_pod_that_never_passed_the_gate(long seen, String current, boolean valid) {
+        controller("StatefulSet", "db", "{updateStrategy: {rollingUpdate: {partition: 1}}, " + LABELLED + "}, status: "
+                + "{observedGeneration: " + seen + ", currentRevision: " + current + ", updateRevision: db-2}");
+        var found = pod("StatefulSet", "db");
+        var admitted = found.edit().editSpec().withNewAffinity().withNewNodeAffinity()
+                .withNewRequiredDuringSchedulingIgnoredDuringExecution().addNewNodeSelectorTerm().addNewMatchField()
+                .withKey("metadata.name").withOperator("In").endMatchField().endNodeSelectorTerm()
+                .endRequiredDuringSchedulingIgnoredDuringExecution().endNodeAffinity().endAffinity().endSpec().build();
+
+        assertThat(read(found).workload()).isInstanceOf(valid ? Workload.Valid.class : Workload.Invalid.class);
+        assertThat(read(gated(found)).workload()).isInstanceOf(Workload.Valid.class);
+        assertThat(read(admitted).workload()).isInstanceOf(Workload.Valid.class);
+    }
+
+    @Test
     void pods_of_a_deployment_from_before_its_label_are_found() {
         controller("Deployment", "db", "{strategy: {type: Recreate}, selector: {matchLabels: {app: db}}}");
         var labelled = replicaSetOf("db", "db-2");
@@ -127,7 +156,7 @@ class WorkloadReadingTest {
 
         assertThat(reading.others("shop", "orders-db",
                 reading.of("shop", "orders-db", "main", List.of(labelled), Optional.empty(),
-                        Instant.EPOCH).maker().orElseThrow()))
+                        Instant.EPOCH, false).maker().orElseThrow()))
                 .extracting(p -> p.getMetadata().getName()).containsExactlyInAnyOrder("db-1-x", "gone-1-x");
     }
 
@@ -271,7 +300,7 @@ class WorkloadReadingTest {
                 + spec + ", status: {observedGeneration: " + observed + ", updateRevision: db-2}}";
         client.resource(set).create();
 
-        assertThat(read(pod("StatefulSet", "db")).revision()).isEqualTo(Optional.ofNullable(revision));
+        assertThat(read(gated(pod("StatefulSet", "db"))).revision()).isEqualTo(Optional.ofNullable(revision));
     }
 
     private void assertProblem(String told, Pod... pods) {
@@ -286,7 +315,7 @@ class WorkloadReadingTest {
     private WorkloadReading.Found read(Optional<Workload.Valid> last, Pod... pods) {
         return new WorkloadReading(new KubernetesApi(client, "quorate-system")).of("shop", "orders-db", "main",
                 Arrays.asList(pods),
-                last, Instant.EPOCH);
+                last, Instant.EPOCH, false);
     }
 
     private void controller(String kind, String name, String spec) {

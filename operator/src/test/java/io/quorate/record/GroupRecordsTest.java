@@ -78,7 +78,7 @@ class GroupRecordsTest {
                                 Optional.of(TIME.plusSeconds(5)))),
                         new Decision(1, TIME, Decision.Action.Start, "", "w1", "FirstEligibleOwner", "",
                                 Decision.Times.NONE)),
-                Optional.empty());
+                Optional.empty(), Map.of());
     }
 
     @Test
@@ -89,6 +89,22 @@ class GroupRecordsTest {
 
         assertThat(read.value()).isEqualTo(new Recorded.Present(FULL, true));
         assertThat(read.version()).contains(map().getMetadata().getResourceVersion());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"null", "[]", "{\"schema\":null}", "migrate"})
+    void finished_jobs_are_kept_where_earlier_versions_do_not_read_and_are_read_strictly(String damaged) {
+        var record = FULL.withFinished(Map.of("schema", "migrate"));
+        records.write(group, Optional.empty(), record, false);
+        assertThat(records.read(group).value()).isEqualTo(new Recorded.Present(record, true));
+        assertThat(map().getData().toString()).doesNotContain("migrate");
+
+        client.resource(
+                map().edit().editMetadata().addToAnnotations("quorate.io/finished", damaged).endMetadata().build())
+                .update();
+
+        assertThat(records.read(group).value()).isInstanceOf(Recorded.Unreadable.class).asString()
+                .contains("quorate.io/finished");
     }
 
     @Test

@@ -55,7 +55,7 @@ class RecordSizeTest {
                 Collections.nCopies(GroupRecord.HISTORY, new Decision(7, TIME, Decision.Action.Failover,
                         owners.getFirst(), owners.getLast(), "ApplicationFailures", "OutOfService",
                         new Decision.Times(SOME, SOME, SOME, SOME))),
-                Optional.empty());
+                Optional.empty(), Map.of());
 
         assertThat(size(GroupFormat.write(name(0, 63), MACHINE.nodeUid(), record))).isLessThan(MOST);
     }

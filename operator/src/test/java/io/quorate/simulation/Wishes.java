@@ -109,7 +109,10 @@ final class Wishes {
         if (agents && random.nextInt(4) > 0) {
             evidence.add(EvidenceKind.SelfFenced);
         }
-        return evidence;
+        // The default has both, and votes where they are safe.
+        return agents && evidence.equals(List.of(EvidenceKind.OutOfService, EvidenceKind.NodeFenced)) && oneIn(2)
+                ? null
+                : evidence;
     }
 
     /** One after the other, or side by side. */

@@ -143,7 +143,9 @@
 - {rule: whoever has deleted a pod its volumes are taken away, file: act/Actor.java, find: "if (s.pod().forced()) {", replace: "if (false) {"}
 - {rule: a Job that finds no place moves no database, file: core/rules/WorkloadFailure.java, find: "instanceof Workload.Valid(String kind, String _) && kind.equals(\"Job\")", replace: "== null"}
 - {rule: a Job that is all there is moves its group, file: core/rules/WorkloadFailure.java, find: "&& Lists.any(s.record().unsettled(), i -> !i.resource().equals(resource) && s.record().rightful(i))", replace: ""}
-- {rule: a Job that was never there has not finished, file: observe/ObjectReading.java, find: "found.isEmpty() && followed &&", replace: "found.isEmpty() &&"}
+- {rule: a Job that was never there has not finished, file: observe/ObjectReading.java, find: "job.equals(finished)", replace: "finished.isPresent()"}
+- {rule: a Job has not finished for being gone, file: observe/IdleReading.java, find: "if (finished) {", replace: "if (true) {"}
+- {rule: a Job whose pod has failed has not finished, file: core/rules/FinishedJobs.java, find: "p.phase() == ObservedPod.Phase.SUCCEEDED", replace: "p.terminal()"}
 - {rule: a group whose parts all wait for objects could not start elsewhere, file: core/rules/StartBlockers.java, find: "if (first.isEmpty()) {", replace: "if (false) {"}
 - {rule: an instance is where its pod is bound, file: core/proof/Settlement.java, find: "settle(s, located(s, i))", replace: "settle(s, i)"}
 # Stopping
@@ -178,7 +180,7 @@
 - {rule: only what is alone is adopted, file: core/rules/Adoption.java, find: "nodes.size() == 1 && single && sound", replace: "sound"}
 - {rule: nothing runs under an epoch that the record alone knows, file: core/rules/Starting.java, find: "return s.state().shownEpoch() < claim.epoch()", replace: "return false"}
 # Tenure
-- {rule: a node that is lost is left only where proof can come, file: core/rules/Failover.java, find: "s.provable(node) ? Optional.empty() :", replace: "true ? Optional.empty() :"}
+- {rule: a node that is lost is left only where proof can come, file: core/rules/Failover.java, find: "s.provable(node) ||", replace: "true ||"}
 - {rule: another machine under the same name has no claim, file: core/rules/ClaimReview.java, find: "if (!node.machine().sameMachine(claim.machine()))", replace: "if (false)"}
 - {rule: a node that takes no pod is left where nothing runs, file: core/rules/ClaimReview.java, find: ".or(() -> Succession.barrier(node) .map(b -> new Unfit(ReleaseReason.Unschedulable, b.message())))", replace: ""}
 - {rule: a pod that nothing makes anew is in the way only while it is there, file: core/rules/ClaimReview.java, find: "s.bare() && !movable(s)", replace: "s.bare()"}
@@ -490,6 +492,8 @@
 - {rule: what was found stays on the machine that it was found on, file: core/rules/Rebuild.java, find: "found.map(i -> i.adopted(shown, s.state().now())).orElseGet(", replace: "Optional.<Instance>empty().orElseGet("}
 - {rule: a leftover of an earlier attempt keeps no other method away, file: act/Remediation.java, find: "return new Answer(Answer.Kind.NONE, \"waits until \"", replace: "return new Answer(Answer.Kind.RUNNING, \"waits until \""}
 - {rule: a workload whose next pod would pass unseen is none, file: observe/WorkloadReading.java, find: "return template == null || group.equals(labels(template.getMetadata()).get(Names.GROUP_LABEL))", replace: "return true"}
+- {rule: a partition keeps the template without the label, file: observe/WorkloadReading.java, find: ".or(() -> HeldRollout.problem(set, pods))", replace: ""}
+- {rule: a paused Deployment makes pods without the label, file: observe/WorkloadReading.java, find: ".or(() -> HeldRollout.problem(deployment, sets))", replace: ""}
 - {rule: what has lost its controller may run, file: observe/WorkloadReading.java, find: ".map(maker.controller()::equals).orElse(true))", replace: ".map(maker.controller()::equals).orElse(false))"}
 - {rule: what is held is seen, file: act/PodPatch.java, find: "holding.label(Names.GROUP_LABEL, group).label(Names.RESOURCE_LABEL, resource);", replace: ""}
 - {rule: a misspelt expression stops nothing, file: observe/Expressions.java, find: "throw new Unanswered(\"it is neither true nor false\");", replace: "return false;"}
@@ -515,6 +519,7 @@
 - {rule: a Deployment that adds a pod beside the old one is refused, file: observe/WorkloadReading.java, find: "return !surge.toString().matches(\"0+%?\");", replace: "return false;"}
 - {rule: who waits to hear that a proven stopped pod has failed hears it, file: core/rules/Stopping.java, find: "!pod.awaited().isEmpty()", replace: "false"}
 - {rule: nobody has a pod made without quorum, file: core/rules/NextPod.java, find: "s.declared().run() != Declaration.Run.ALWAYS || !s.quorum().yes()", replace: "false"}
+- {rule: nothing is stopped for a pod that would be refused, file: core/rules/ClaimReview.java, find: ".refusing()", replace: ".refusing().filter(_ -> false)"}
 - {rule: a refusal that looks like a lost race is told, file: act/Actor.java, find: "&& unchanged(seen, sight).isEmpty()", replace: ""}
 - {rule: an owner that a claim excludes is passed over, file: observe/Barriers.java, find: ".filter(n -> !n.equals(node.getMetadata().getName())).map(n -> \"claim \"", replace: ".filter(n -> false).map(n -> \"claim \""}
 - {rule: who may run nowhere until somebody changes something asks for a person, file: core/report/StalledCondition.java, find: ".or(() -> unplaced(s))", replace: ""}
@@ -625,6 +630,8 @@
 - {rule: votes of another epoch halt nothing, file: core/record/Mandate.java, find: "epoch == instance.epoch() &&", replace: ""}
 - {rule: only the licence that the record tells of proves anything, file: core/owners/Situation.java, find: "record.mandate().flatMap(Mandate::licence).equals(licence) &&", replace: ""}
 - {rule: late writes to a volume that others write have to be accepted, file: core/owners/Situation.java, find: "&& !state.surroundings().shared().contains(instance.podUid())", replace: ""}
+- {rule: who asks for a fence gets no proof by votes, file: core/owners/Situation.java, find: "!declared().fencing().named()", replace: "declared().accepts(Evidence.Kind.NodeFenced)"}
+- {rule: what may go on is not deleted for a kubelet that fell silent with its votes, file: core/owners/Situation.java, find: "renewedWithin(state.surroundings().testimony().voteless().minus(SLACK))", replace: "renewedWithin(state.downAfter())"}
 - {rule: a running pod is not proven stopped by votes before it is deleted, file: core/proof/Settlement.java, find: "if (!pod.map(ObservedPod::deleted).orElse(true)) {", replace: "if (false) {"}
 - {rule: nothing is sealed of what is not deleted yet, file: core/proof/Sealing.java, find: "&& s.pod(instance).map(ObservedPod::deleted).orElse(true)", replace: ""}
 - {rule: once votes do not count they never do again under that epoch, file: core/rules/Mandates.java, find: "|| before.filter(Mandate::withdrawn).isPresent()", replace: ""}

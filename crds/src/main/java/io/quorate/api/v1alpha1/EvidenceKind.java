@@ -11,8 +11,8 @@ public enum EvidenceKind {
     /** The Node object is gone, and machines go before their nodes. */
     NodeDeleted,
     /**
-     * The node has halted the instance by itself, because the other nodes of the group withhold their votes. Counts with
-     * {@code NodeFenced}, unless another node can write to a volume of the instance.
+     * The node has halted the instance by itself, because the other nodes of the group withhold their votes. Counts by
+     * default, unless another node can write to a volume of the instance.
      */
     SelfFenced,
     /** None is needed: two may run. Alone in the list. */

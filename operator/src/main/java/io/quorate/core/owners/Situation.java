@@ -244,7 +244,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
      */
     public boolean guarded(Instance instance) {
         return record.mandate().filter(m -> m.guards(instance)).isPresent()
-                && (declared().accepts(Evidence.Kind.SelfFenced) || declared().accepts(Evidence.Kind.NodeFenced)
+                && (declared().accepts(Evidence.Kind.SelfFenced) || !declared().fencing().named()
                         && pod(instance).isPresent() && !state.surroundings().shared().contains(instance.podUid()));
     }
 
@@ -285,6 +285,12 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
         }
         var there = record.unsettled(i -> i.node().equals(node.name()) && !revocable(i));
         return !there.isEmpty() && there.stream().allMatch(which);
+    }
+
+    /** What runs there is halted, and its kubelet has been heard since: that one can stop it, and say so. */
+    public boolean agentAloneIsLost(ObservedNode node) {
+        return state.standing(node.name()) == NodeHealth.APART
+                && node.heartbeat().renewedWithin(state.surroundings().testimony().voteless().minus(SLACK));
     }
 
     /** Whether there is any way, without a person, to prove what ran there stopped. */

@@ -19,21 +19,23 @@ import java.util.function.UnaryOperator;
  * @param workloads by resource, what made the instance that was let through last
  * @param history newest first, at most {@value #HISTORY}
  * @param mandate by whose votes instances run; empty as long as their nodes have not said that they do
+ * @param finished by resource, the name of the Job that has done its work: most are deleted afterwards, and so are those that fail
  */
 public record GroupRecord(long epoch, List<String> owners, Optional<Claim> claim, Instant since,
         List<Instance> instances, Map<String, Workload.Valid> workloads, List<Failures> failures,
-        List<Avoidance> avoided, List<Decision> history, Optional<Mandate> mandate) {
+        List<Avoidance> avoided, List<Decision> history, Optional<Mandate> mandate, Map<String, String> finished) {
 
     /** Decisions kept, see the record's format. */
     public static final int HISTORY = 32;
 
     public static final GroupRecord EMPTY = new GroupRecord(0, List.of(), Optional.empty(), Instant.EPOCH,
-            List.of(), Map.of(), List.of(), List.of(), List.of(), Optional.empty());
+            List.of(), Map.of(), List.of(), List.of(), List.of(), Optional.empty(), Map.of());
 
     public GroupRecord {
         owners = List.copyOf(owners);
         instances = List.copyOf(instances);
         workloads = Map.copyOf(workloads);
+        finished = Map.copyOf(finished);
         failures = List.copyOf(failures);
         avoided = List.copyOf(avoided);
         history = history.size() <= HISTORY ? List.copyOf(history) : List.copyOf(history.subList(0, HISTORY));
@@ -68,7 +70,8 @@ public record GroupRecord(long epoch, List<String> owners, Optional<Claim> claim
     }
 
     public GroupRecord withInstances(List<Instance> next) {
-        return new GroupRecord(epoch, owners, claim, since, next, workloads, failures, avoided, history, mandate);
+        return new GroupRecord(epoch, owners, claim, since, next, workloads, failures, avoided, history, mandate,
+                finished);
     }
 
     /** The record itself where nothing changes, as at nearly every look. */
@@ -92,35 +95,55 @@ public record GroupRecord(long epoch, List<String> owners, Optional<Claim> claim
         } else {
             next.remove(resource);
         }
-        return new GroupRecord(epoch, owners, claim, since, instances, next, failures, avoided, history, mandate);
+        return new GroupRecord(epoch, owners, claim, since, instances, next, failures, avoided, history, mandate,
+                finished)
+                .finished(resource, Optional.empty());
+    }
+
+    /** With the Job that has done the work of a resource, or without any. */
+    public GroupRecord finished(String resource, Optional<String> job) {
+        if (job.equals(Optional.ofNullable(finished.get(resource)))) {
+            return this;
+        }
+        var next = new HashMap<>(finished);
+        next.compute(resource, (_, _) -> job.orElse(null));
+        return withFinished(next);
+    }
+
+    public GroupRecord withFinished(Map<String, String> next) {
+        return new GroupRecord(epoch, owners, claim, since, instances, workloads, failures, avoided, history, mandate,
+                next);
     }
 
     public GroupRecord release(ReleaseReason why, Instant now) {
         return new GroupRecord(epoch, owners, claim.map(c -> c.released(why)), now, instances, workloads,
-                failures, avoided, history, mandate);
+                failures, avoided, history, mandate, finished);
     }
 
     /** With the next epoch used up: a claim that is under way for it fails. */
     public GroupRecord giveUp() {
         return new GroupRecord(epoch + 1, owners, claim, since, instances, workloads, failures, avoided, history,
-                mandate);
+                mandate, finished);
     }
 
     public GroupRecord withClaim(Claim next) {
         return new GroupRecord(epoch, owners, Optional.of(next), since, instances, workloads, failures, avoided,
-                history, mandate);
+                history, mandate, finished);
     }
 
     public GroupRecord withOwners(List<String> next) {
-        return new GroupRecord(epoch, next, claim, since, instances, workloads, failures, avoided, history, mandate);
+        return new GroupRecord(epoch, next, claim, since, instances, workloads, failures, avoided, history, mandate,
+                finished);
     }
 
     public GroupRecord withFailures(List<Failures> next) {
-        return new GroupRecord(epoch, owners, claim, since, instances, workloads, next, avoided, history, mandate);
+        return new GroupRecord(epoch, owners, claim, since, instances, workloads, next, avoided, history, mandate,
+                finished);
     }
 
     public GroupRecord withAvoided(List<Avoidance> next) {
-        return new GroupRecord(epoch, owners, claim, since, instances, workloads, failures, next, history, mandate);
+        return new GroupRecord(epoch, owners, claim, since, instances, workloads, failures, next, history, mandate,
+                finished);
     }
 
     public GroupRecord avoid(Avoidance one) {
@@ -131,7 +154,7 @@ public record GroupRecord(long epoch, List<String> owners, Optional<Claim> claim
 
     public GroupRecord under(Mandate next) {
         return new GroupRecord(epoch, owners, claim, since, instances, workloads, failures, avoided, history,
-                Optional.of(next));
+                Optional.of(next), finished);
     }
 
     /** Whether votes of its nodes do not count any more, up to the next epoch. */
@@ -146,7 +169,8 @@ public record GroupRecord(long epoch, List<String> owners, Optional<Claim> claim
         }
         var lines = new ArrayList<>(history);
         lines.set(0, lines.getFirst().readyAt(now));
-        return new GroupRecord(epoch, owners, claim, since, instances, workloads, failures, avoided, lines, mandate);
+        return new GroupRecord(epoch, owners, claim, since, instances, workloads, failures, avoided, lines, mandate,
+                finished);
     }
 
     public GroupRecord decided(Claim newClaim, Decision entry) {
@@ -154,6 +178,6 @@ public record GroupRecord(long epoch, List<String> owners, Optional<Claim> claim
         lines.add(entry);
         lines.addAll(history);
         return new GroupRecord(newClaim.epoch(), owners, Optional.of(newClaim), newClaim.time(), instances,
-                workloads, failures, avoided, lines, mandate);
+                workloads, failures, avoided, lines, mandate, finished);
     }
 }

@@ -10,6 +10,9 @@ public sealed interface Workload {
     /** The kind of a pod that nothing makes anew once it is stopped. */
     String POD = "Pod";
 
+    /** The kind whose work has an end. */
+    String JOB = "Job";
+
     /** None is known: no pod carries the group's label yet. */
     record None() implements Workload {}
 
@@ -19,11 +22,19 @@ public sealed interface Workload {
     /** There is one, and it was told to make no pod. */
     record Idle(String why) implements Workload {}
 
-    /** There was one, and it has given up. */
-    record Failed(String why) implements Workload {}
+    /**
+     * There was one, and it has given up.
+     *
+     * @param again whether a schedule brings another
+     */
+    record Failed(String why, boolean again) implements Workload {}
 
-    /** There was one, and its work is done; or it comes by a schedule. */
-    record Done(String why) implements Workload {}
+    /**
+     * There was one, and its work is done; or it comes by a schedule.
+     *
+     * @param complete whether a Job says so itself
+     */
+    record Done(String why, boolean complete) implements Workload {}
 
     /**
      * It is to make the next pod, and the API server takes none.
@@ -45,7 +56,7 @@ public sealed interface Workload {
     default Optional<String> rests() {
         return switch (this) {
             case Idle(String why) -> Optional.of(why);
-            case Done(String why) -> Optional.of(why);
+            case Done(String why, boolean _) -> Optional.of(why);
             case None _,Valid _,Failed _,Refused _,Invalid _ -> Optional.empty();
         };
     }

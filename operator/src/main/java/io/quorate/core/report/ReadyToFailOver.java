@@ -88,6 +88,12 @@ final class ReadyToFailOver {
     /** How the agents of its nodes could prove it. */
     private static String votes(Situation s) {
         var testimony = s.state().surroundings().testimony();
+        if (Lists.any(s.record().unsettled(),
+                i -> s.record().mandate().filter(m -> m.guards(i)).isPresent() && !s.guarded(i))) {
+            return "; or add SelfFenced to spec.fencing.evidence" + (s.state().surroundings().shared().isEmpty()
+                    ? ": then agents can prove it"
+                    : ", if writes that arrive late do no harm to its shared volumes");
+        }
         if (!testimony.there()) {
             return testimony.absent().isEmpty()
                     ? ""

@@ -181,6 +181,7 @@ final class StalledCondition {
                         f -> f.state() == ObservedFence.State.FAILED || f.state() == ObservedFence.State.CONTRADICTED);
         var asked = node.fencer() == ObservedNode.Fencer.PERSON;
         return s.declaredOff(node) || s.lost(node.name()) && s.provable(node) && !failed && !asked
+                || s.agentAloneIsLost(node) && !Fencing.overdue(s, instance)
                 || node.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced) && !failed && !asked
                         && Fencing.needed(s, instance);
     }

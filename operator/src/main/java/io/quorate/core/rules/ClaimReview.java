@@ -117,7 +117,15 @@ public final class ClaimReview {
                 : Optional.empty())
                 .or(() -> s.successor().isPresent()
                         ? Optional.empty()
-                        : Optional.of(Refusal.of("Start", "NoEligibleOwner", StartBlockers.nobody(s))));
+                        : Optional.of(Refusal.of("Start", "NoEligibleOwner", StartBlockers.nobody(s))))
+                .or(() -> refused(s));
+    }
+
+    /** A node that is failing is left all the same: the webhook may be one of its pods, and a stop in good order is worth more. */
+    private static Optional<Refusal> refused(Situation s) {
+        return s.state().surroundings().refusing()
+                .filter(_ -> !urgent(s) && s.record().held().map(Claim::node).filter(s::online).isPresent())
+                .map(why -> Refusal.of("Start", NextPod.REFUSED, "the next pod would be refused: " + why));
     }
 
     /** Why a move that is due is not made, or a node not left on which the group fails. */

@@ -54,7 +54,9 @@ public final class Failover {
             return Optional.empty();
         }
         if (s.lost(node.name())) {
-            return s.provable(node) ? Optional.empty() : refuse(node, "EvidenceMissing", remedy(s));
+            return s.provable(node) || s.agentAloneIsLost(node)
+                    ? Optional.empty()
+                    : refuse(node, "EvidenceMissing", remedy(s));
         }
         // Its kubelet answers: of all evidence only a fence can come.
         return node.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced)

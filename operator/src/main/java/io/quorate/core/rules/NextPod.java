@@ -5,12 +5,14 @@ import io.quorate.core.record.Lists;
 import io.quorate.core.record.Workload;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.spec.Resource;
+import io.quorate.core.state.ObservedPod;
 import io.quorate.core.step.Refusal;
 import io.quorate.core.step.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The next pod of a workload, which is to come and does not: what keeps it, and that its controller tries again soon. */
 public final class NextPod {
@@ -20,6 +22,8 @@ public final class NextPod {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     /** By themselves controllers try again ever more seldom, at last every quarter of an hour; only a Job's each minute. */
     private static final Duration AGAIN = Duration.ofSeconds(10);
+    /** Whoever has put a finalizer on a pod has had its time by then. */
+    private static final Duration KEPT = Duration.ofMinutes(5);
 
     private NextPod() {}
 
@@ -42,12 +46,16 @@ public final class NextPod {
 
     /** Why there is none yet. */
     static Refusal awaited(Situation s, String what, Resource resource, Workload.Valid workload) {
-        var kept = s.state().pods().stream().filter(p -> p.resource().equals(resource.name()) && p.deleted())
-                .filter(p -> !p.held() && !p.awaited().isEmpty())
+        var kept = kept(s, resource)
                 .map(p -> "; " + p.name() + " has stopped, and its object is kept by the finalizer "
                         + String.join(", ", p.awaited()) + ": see to it that it is taken off")
                 .sorted().collect(Collectors.joining());
         return Refusal.passing(what, "Waiting", "waits for the next pod of " + words(workload) + kept);
+    }
+
+    private static Stream<ObservedPod> kept(Situation s, Resource resource) {
+        return s.state().pods().stream().filter(p -> p.resource().equals(resource.name()) && p.deleted())
+                .filter(p -> !p.held() && !p.awaited().isEmpty());
     }
 
     /** The same where the API server takes none. */
@@ -63,8 +71,20 @@ public final class NextPod {
 
     /** A part of the group that cannot start before somebody sees to it. */
     public static Optional<Refusal> stuck(Situation s) {
-        return Lists.find(s.declared().workloads(), r -> s.state().workload(r.name()) instanceof Workload.Refused
-                && s.record().unsettled(r.name()).isEmpty())
-                .flatMap(r -> StartBlockers.blocked(s, r)).filter(b -> b.reason().equals(REFUSED));
+        return Lists.filter(s.declared().workloads(), r -> s.record().unsettled(r.name()).isEmpty()).stream()
+                .flatMap(r -> stuck(s, r).stream()).findFirst();
+    }
+
+    private static Optional<Refusal> stuck(Situation s, Resource resource) {
+        return switch (s.state().workload(resource.name())) {
+            case Workload.Refused _ -> StartBlockers.blocked(s, resource).filter(b -> b.reason().equals(REFUSED));
+            case Workload.Failed failed -> StartBlockers.blocked(s, resource)
+                    .filter(b -> !failed.again() && b.reason().equals("NothingToRun"));
+            case Workload.Valid next -> kept(s, resource)
+                    .filter(p -> !p.deletedAt().orElseThrow().plus(KEPT).isAfter(s.state().now())).findFirst()
+                    .filter(_ -> StartBlockers.candidates(s, resource).isEmpty())
+                    .map(_ -> Refusal.of("Start", "PodKept", awaited(s, "Start", resource, next).message()));
+            case Workload.None _,Workload.Idle _,Workload.Done _,Workload.Invalid _ -> Optional.empty();
+        };
     }
 }

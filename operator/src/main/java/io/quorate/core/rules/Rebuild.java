@@ -6,7 +6,6 @@ import io.quorate.core.record.Decision;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.ReleaseReason;
-import io.quorate.core.state.ObservedPod;
 import io.quorate.core.step.Change;
 import io.quorate.core.step.Step;
 import java.util.ArrayList;
@@ -60,7 +59,8 @@ public final class Rebuild {
                     () -> pod.admitted(node, UngatedPods.machine(s, node), shown, s.state().now())));
         }
         var merged = new GroupRecord(epoch, s.list(), Optional.empty(), s.state().now(),
-                instances, before.workloads(), before.failures(), before.avoided(), before.history(), Optional.empty());
+                instances, before.workloads(), before.failures(), before.avoided(), before.history(), Optional.empty(),
+                before.finished());
         var unsettled = merged.unsettled().stream().filter(i -> !i.ungated()).toList();
         if (unsettled.isEmpty() || !together(unsettled)) {
             return merged;

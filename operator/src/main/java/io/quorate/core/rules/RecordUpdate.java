@@ -11,6 +11,7 @@ import io.quorate.core.step.Change;
 import io.quorate.core.step.Step;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,9 +25,10 @@ public final class RecordUpdate {
         var counted = ApplicationFailures.counted(s, settled);
         var known = ready(s, counted);
         var voted = Mandates.next(s, known);
-        var next = ClaimReview.next(s.with(voted));
-        if (next.equals(s.record())) {
-            return List.of();
+        var reviewed = ClaimReview.next(s.with(voted));
+        var next = FinishedJobs.noted(s, reviewed);
+        if (reviewed.equals(s.record())) {
+            return finished(s, next);
         }
         if (s.record().held().isPresent() && next.held().isEmpty()) {
             return write(next, Change.Released, Stream.concat(
@@ -55,9 +57,17 @@ public final class RecordUpdate {
             return List.of();
         }
         var settled = Settlement.recorded(s);
-        var next = Mandates.next(s, settled);
+        var voted = Mandates.next(s, settled);
+        var next = FinishedJobs.noted(s, voted);
         return proven(s, settled, next)
-                .orElseGet(() -> next.equals(settled) ? List.of() : List.of(Mandates.written(s, next)));
+                .orElseGet(() -> voted.equals(settled) ? finished(s, next) : List.of(Mandates.written(s, next)));
+    }
+
+    private static List<Step> finished(Situation s, GroupRecord next) {
+        return next.equals(s.record())
+                ? List.of()
+                : write(next, Change.Finished,
+                        "Jobs that have done their work: " + new TreeSet<>(next.finished().values()));
     }
 
     private static Optional<List<Step>> proven(Situation s, GroupRecord settled, GroupRecord next) {

@@ -214,8 +214,8 @@ public final class StartBlockers {
                 case Workload.Valid next -> NextPod.awaited(s, what(resource), resource, next);
                 case Workload.Refused next -> NextPod.refused(s, what(resource), next);
                 case Workload.Idle(String why) -> Refusal.of(what(resource), "NothingToRun", why);
-                case Workload.Done(String why) -> Refusal.of(what(resource), "NothingToRun", why);
-                case Workload.Failed(String why) -> Refusal.of(what(resource), "NothingToRun", why);
+                case Workload.Done(String why, boolean _) -> Refusal.of(what(resource), "NothingToRun", why);
+                case Workload.Failed(String why, boolean _) -> Refusal.of(what(resource), "NothingToRun", why);
                 case Workload.None _,Workload.Invalid _ -> Refusal.of(what(resource), "NoWorkload",
                         "no pod waits at the gate: label the pod template of one StatefulSet,"
                                 + " Deployment or Job quorate.io/group: " + s.declared().name()

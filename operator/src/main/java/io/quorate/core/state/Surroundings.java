@@ -30,8 +30,17 @@ public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Read
     public static final Surroundings NONE = new Surroundings(Map.of(), Map.of(), Optional.empty(), Map.of(), List.of(),
             List.of(), Testimony.NONE, Set.of(), Optional.empty(), Optional.empty());
 
-    /** A verdict of somebody else, with its reason. */
-    public record Readiness(boolean yes, String reason) {}
+    /**
+     * A verdict of somebody else, with its reason.
+     *
+     * @param finished the Job that it is about, if that is to count as ready once it is gone
+     */
+    public record Readiness(boolean yes, String reason, Optional<String> finished) {
+
+        public Readiness(boolean yes, String reason) {
+            this(yes, reason, Optional.empty());
+        }
+    }
 
     /**
      * @param changesAt when {@code open} is next another; absent: never

@@ -21,6 +21,8 @@ public enum Change {
     Located, ApplicationFailed, Rebooted, Started,
     /** Its nodes say that they halt it without votes, or are about to be told that they need none. */
     Votes, WithoutVotes,
+    /** A Job has done its work, or does not count for that any more. */
+    Finished,
     /** The claim ends, and what runs under it is to stop. */
     Released,
     /** A pod is let through under the claim that is held. */
@@ -44,7 +46,7 @@ public enum Change {
 
     /** Whether an event tells of it: of the others the next one does, or the status. */
     public boolean told() {
-        return this != Created && this != Deletion && this != Started && this != Votes;
+        return this != Created && this != Deletion && this != Started && this != Votes && this != Finished;
     }
 
     /** Whether somebody ought to look into it. */

@@ -8,6 +8,8 @@ import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Evidence.Kind;
 import io.quorate.core.record.Instance;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SettlementTest {
 
@@ -161,6 +163,24 @@ class SettlementTest {
 
         assertThat(settled(text.replace("%s", "")).evidence()).isEmpty();
         assertThat(settled(text.replace("%s", ", deleted")).evidence()).map(Evidence::kind).contains(Kind.SelfFenced);
+    }
+
+    /** Votes rest on clocks, and a fence does not: who has asked for a fence gets one. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            NodeFenced                          | false
+            NodeFenced, Attested                | false
+            NodeFenced, SelfFenced              | true
+            Attested, NodeFenced, OutOfService  | false
+            """)
+    void a_group_that_lists_its_evidence_has_to_name_the_proof_by_votes(String accepts, boolean proven) {
+        assertThat(settled("""
+                group: {nodes: [n1, n2, n3], accepts: [%s]}
+                nodes: {n1: silent 40s}
+                agents: [sealed]
+                record: {epoch: 1, claim: released n1 because NodeSilent, instances: [db-0 on n1], votes: [db-0]}
+                pods: {db-0: "on n1, held, epoch 1, running, deleted"}
+                """.formatted(accepts)).settled()).isEqualTo(proven);
     }
 
     @Test

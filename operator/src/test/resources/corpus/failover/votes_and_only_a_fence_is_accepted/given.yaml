@@ -1,0 +1,5 @@
+story: "The group has votes, and accepts nothing but a fence: it says what would let it leave a lost node."
+proves: [I1]
+group: {nodes: [n202, n208, n214], accepts: [NodeFenced]}
+record: {epoch: 1, claim: held n202, instances: [db-0 on n202], votes: [db-0]}
+pods: {db-0: "on n202, ready, held, epoch 1"}
