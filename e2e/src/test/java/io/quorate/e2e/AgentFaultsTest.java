@@ -50,6 +50,16 @@ class AgentFaultsTest {
         AGENT_AND_KUBELET_STARTED_ANEW(n -> {
             n.signal("KILL", AGENT);
             n.startKubeletAnew();
+        }),
+        /** The agent alone can halt the instance, for as long as the kubelet does not reach the API server. */
+        GUARD_AND_KUBELET_STARTED_ANEW(n -> {
+            n.signal("KILL", GUARD);
+            n.startKubeletAnew();
+        }),
+        /** The kubelet learns of their end only once containerd is back. */
+        BOTH_AND_CONTAINERD_STARTED_ANEW(n -> {
+            n.signal("KILL", "io.quorate.agent");
+            n.startContainerdAnew();
         });
 
         private final Consumer<RealNode> strikes;
@@ -92,6 +102,22 @@ class AgentFaultsTest {
         story.node(1).linkDown();
 
         story.awaitActiveByVotes(2);
+    }
+
+    /** It may go on or leave, by how soon the next kubelet starts them again. */
+    @Test
+    void a_group_runs_once_where_agent_guard_and_kubelet_die_together() {
+        story.begins();
+        story.awaitVotes();
+
+        story.node(1).killKubelet();
+        story.node(1).signal("KILL", "io.quorate.agent");
+        story.node(1).startKubelet();
+
+        var struck = story.writes().last();
+        story.until("all votes of before have run out", () -> struck.until(story.writes().last()).toSeconds() > 20);
+        story.awaitVotes();
+        story.goesOn();
     }
 
     /** The same at the moment when its node is cut off: then only they could halt it. */
@@ -228,6 +254,23 @@ class AgentFaultsTest {
         story.node(1).startKubeletAnew();
 
         story.until("nothing is left of it", () -> !story.node(1).keeps(before.uid()));
+    }
+
+    /** Nothing halts its instance in time, so it must not go by votes. */
+    @Test
+    void a_group_that_asks_for_a_fence_never_runs_beside_what_stood_still() {
+        var before = story.begins();
+        story.awaitVotes();
+        story.kubectl("patch", "resourcegroup", "db", "--type=merge", "-p",
+                "spec: {fencing: {evidence: [NodeFenced, Attested]}}");
+        assertThat(story.awaitReason("ReadyToFailOver", "NoFencing")).contains("add SelfFenced");
+
+        story.node(1).freeze();
+        story.awaitReason("Stalled", "FenceNeeded");
+        story.node(1).thaw();
+
+        story.awaitActive(1);
+        assertThat(story.writes().turns()).containsExactly(before.uid());
     }
 
     @Test

@@ -128,6 +128,9 @@ class NodeAgentTest {
         story.node(1).boot();
         story.node(1).awaitReady();
         story.until("the kubelet has asked for the volume", () -> waits() > waited);
+        var first = waits();
+        story.node(1).startKubeletAnew();
+        story.until("the next kubelet has asked, too", () -> waits() > first);
         assertThat(story.writes().last()).isEqualTo(last);
         story.node(2).boot();
 
@@ -156,6 +159,9 @@ class NodeAgentTest {
 
         var plane = nodes.cluster.plane();
         plane.kubectl("-n", Cluster.INSTALLED, "rollout", "restart", "daemonset/quorate-agent");
+        story.until("its node has two agents", () -> agentsOnFirstNode() == 2);
+        story.node(1).startContainerdAnew();
+        story.node(1).startKubeletAnew();
         plane.kubectl("-n", Cluster.INSTALLED, "rollout", "status", "daemonset/quorate-agent", "--timeout=180s");
 
         story.hasGoneOn(before);
@@ -174,8 +180,7 @@ class NodeAgentTest {
 
         plane.kubectl("label", "node", "n2", "n3", "agents=yes");
         upgrade("agent.nodeSelector.agents=yes");
-        story.until("its agent has ended", () -> plane.kubectl("-n", Cluster.INSTALLED, "get", "pod", "-l",
-                "app.kubernetes.io/component=agent", "--field-selector", "spec.nodeName=n1", "-o", "name").isEmpty());
+        story.until("its agent has ended", () -> agentsOnFirstNode() == 0);
         story.goesOn();
         plane.kubectl("label", "node", "n1", "agents=yes");
         story.until("it has votes again", () -> story.epoch() > before.epoch());
@@ -209,6 +214,12 @@ class NodeAgentTest {
         assertThat(story.writes().last().uid()).isEqualTo(without.uid());
         restarted(without);
         story.awaitVotes();
+    }
+
+    private static long agentsOnFirstNode() {
+        return nodes.cluster.plane().kubectl("-n", Cluster.INSTALLED, "get", "pod", "-l",
+                "app.kubernetes.io/component=agent", "--field-selector", "spec.nodeName=n1", "-o", "name").lines()
+                .count();
     }
 
     private Writes.Line restarted(Writes.Line before) {
