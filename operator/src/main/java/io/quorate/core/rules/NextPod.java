@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The next pod of a workload, which is to come and does not: what keeps it, and that its controller tries again soon. */
 public final class NextPod {
@@ -46,16 +45,16 @@ public final class NextPod {
 
     /** Why there is none yet. */
     static Refusal awaited(Situation s, String what, Resource resource, Workload.Valid workload) {
-        var kept = kept(s, resource)
+        var kept = kept(s, resource).stream()
                 .map(p -> "; " + p.name() + " has stopped, and its object is kept by the finalizer "
                         + String.join(", ", p.awaited()) + ": see to it that it is taken off")
                 .sorted().collect(Collectors.joining());
         return Refusal.passing(what, "Waiting", "waits for the next pod of " + words(workload) + kept);
     }
 
-    private static Stream<ObservedPod> kept(Situation s, Resource resource) {
-        return s.state().pods().stream().filter(p -> p.resource().equals(resource.name()) && p.deleted())
-                .filter(p -> !p.held() && !p.awaited().isEmpty());
+    private static List<ObservedPod> kept(Situation s, Resource resource) {
+        return Lists.filter(s.state().pods(),
+                p -> p.resource().equals(resource.name()) && p.deleted() && !p.held() && !p.awaited().isEmpty());
     }
 
     /** The same where the API server takes none. */
@@ -71,8 +70,10 @@ public final class NextPod {
 
     /** A part of the group that cannot start before somebody sees to it. */
     public static Optional<Refusal> stuck(Situation s) {
-        return Lists.filter(s.declared().workloads(), r -> s.record().unsettled(r.name()).isEmpty()).stream()
-                .flatMap(r -> stuck(s, r).stream()).findFirst();
+        return Lists
+                .find(s.declared().workloads(),
+                        r -> s.record().unsettled(r.name()).isEmpty() && stuck(s, r).isPresent())
+                .flatMap(r -> stuck(s, r));
     }
 
     private static Optional<Refusal> stuck(Situation s, Resource resource) {
@@ -80,8 +81,8 @@ public final class NextPod {
             case Workload.Refused _ -> StartBlockers.blocked(s, resource).filter(b -> b.reason().equals(REFUSED));
             case Workload.Failed failed -> StartBlockers.blocked(s, resource)
                     .filter(b -> !failed.again() && b.reason().equals("NothingToRun"));
-            case Workload.Valid next -> kept(s, resource)
-                    .filter(p -> !p.deletedAt().orElseThrow().plus(KEPT).isAfter(s.state().now())).findFirst()
+            case Workload.Valid next -> Lists.find(kept(s, resource),
+                    p -> !p.deletedAt().orElseThrow().plus(KEPT).isAfter(s.state().now()))
                     .filter(_ -> StartBlockers.candidates(s, resource).isEmpty())
                     .map(_ -> Refusal.of("Start", "PodKept", awaited(s, "Start", resource, next).message()));
             case Workload.None _,Workload.Idle _,Workload.Done _,Workload.Invalid _ -> Optional.empty();
