@@ -631,7 +631,8 @@
 - {rule: only the licence that the record tells of proves anything, file: core/owners/Situation.java, find: "record.mandate().flatMap(Mandate::licence).equals(licence) &&", replace: ""}
 - {rule: late writes to a volume that others write have to be accepted, file: core/owners/Situation.java, find: "&& !state.surroundings().shared().contains(instance.podUid())", replace: ""}
 - {rule: who asks for a fence gets no proof by votes, file: core/owners/Situation.java, find: "!declared().fencing().named()", replace: "declared().accepts(Evidence.Kind.NodeFenced)"}
-- {rule: what may go on is not deleted for a kubelet that fell silent with its votes, file: core/owners/Situation.java, find: "renewedWithin(state.surroundings().testimony().voteless().minus(SLACK))", replace: "renewedWithin(state.downAfter())"}
+- {rule: what may go on is not deleted for a kubelet that fell silent with its votes, file: core/owners/Situation.java, find: "state.downAfter().plus(AGENT_FOLLOWS)", replace: "Duration.ZERO"}
+- {rule: the agent of a node that is back has its time, file: core/owners/Situation.java, find: "r.since().plus(AGENT_FOLLOWS)", replace: "r.since()"}
 - {rule: a running pod is not proven stopped by votes before it is deleted, file: core/proof/Settlement.java, find: "if (!pod.map(ObservedPod::deleted).orElse(true)) {", replace: "if (false) {"}
 - {rule: nothing is sealed of what is not deleted yet, file: core/proof/Sealing.java, find: "&& s.pod(instance).map(ObservedPod::deleted).orElse(true)", replace: ""}
 - {rule: once votes do not count they never do again under that epoch, file: core/rules/Mandates.java, find: "|| before.filter(Mandate::withdrawn).isPresent()", replace: ""}

@@ -6,6 +6,7 @@ import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.Mandate;
+import io.quorate.core.record.NodeRecord;
 import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.record.Workload;
 import io.quorate.core.spec.Declaration;
@@ -42,6 +43,8 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
         List<ObservedPod> candidates) {
 
     private static final Duration SLACK = Duration.ofSeconds(2);
+    /** So long after its kubelet an agent that is well has been heard, too. */
+    private static final Duration AGENT_FOLLOWS = Duration.ofSeconds(30);
 
     public static Situation of(GroupState given) {
         var state = given.sensible();
@@ -287,10 +290,15 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
         return !there.isEmpty() && there.stream().allMatch(which);
     }
 
-    /** What runs there is halted, and its kubelet has been heard since: that one can stop it, and say so. */
+    /**
+     * What runs there is halted, and its kubelet has been there for a good while since: that one can stop it, and say so. Of a node that
+     * comes back the kubelet may be heard first. Its record tells of that only if it was away for long enough.
+     */
     public boolean agentAloneIsLost(ObservedNode node) {
-        return state.standing(node.name()) == NodeHealth.APART
-                && node.heartbeat().renewedWithin(state.surroundings().testimony().voteless().minus(SLACK));
+        return state.standing(node.name()) == NodeHealth.APART && node.heartbeat().renewedWithin(state.downAfter())
+                && state.surroundings().testimony().voteless().compareTo(state.downAfter().plus(AGENT_FOLLOWS)) >= 0
+                && node.record().filter(r -> r.recovery() == NodeRecord.Recovery.UP)
+                        .filter(r -> !r.since().plus(AGENT_FOLLOWS).isAfter(state.now())).isPresent();
     }
 
     /** Whether there is any way, without a person, to prove what ran there stopped. */
