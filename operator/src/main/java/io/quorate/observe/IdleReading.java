@@ -46,7 +46,7 @@ final class IdleReading {
                     .map(d -> scaled(last, d.getSpec().getReplicas()).orElseGet(
                             () -> next(last, d.getMetadata(), failure(d), since)))
                     .orElseGet(Workload.None::new);
-            case "Job" -> job(namespace, last, since, names);
+            case Workload.JOB -> job(namespace, last, since, names);
             default -> new Workload.None();
         };
     }

@@ -58,7 +58,8 @@ final class WorkloadReading {
         }
 
         static Controller of(Workload.Valid workload) {
-            return new Controller(workload.kind().equals(JOB) ? "batch/v1" : APPS, workload.kind(), workload.name());
+            return new Controller(workload.kind().equals(Workload.JOB) ? "batch/v1" : APPS, workload.kind(),
+                    workload.name());
         }
 
         /** The kind, if it is Kubernetes' own and not that of another API of the same name. */
@@ -70,7 +71,6 @@ final class WorkloadReading {
     }
 
     private static final String APPS = "apps/v1";
-    private static final String JOB = Workload.JOB;
     private static final Set<String> OWN = Set.of("v1", APPS, "batch/v1");
 
     private static final Found NONE = new Found(new Workload.None());
@@ -93,7 +93,7 @@ final class WorkloadReading {
     Found of(String namespace, String group, String resource, List<Pod> pods, Optional<Workload.Valid> last,
             Instant since, boolean finished) {
         if (pods.isEmpty()) {
-            return last.map(w -> new Found(w.kind().equals(JOB) && api.job(namespace, w.name()).isEmpty()
+            return last.map(w -> new Found(w.kind().equals(Workload.JOB) && api.job(namespace, w.name()).isEmpty()
                     ? idle.afterJob(namespace, group, resource, w.name(), finished)
                     : idle.of(namespace, group, resource, w, since))).orElse(NONE);
         }
@@ -150,7 +150,7 @@ final class WorkloadReading {
         var others = all.stream().filter(m -> former.filter(m::equals).isEmpty()).toList();
         var running = makers.keySet().stream().filter(p -> !PodReading.gated(p)).map(makers::get)
                 .filter(others::contains).distinct().toList();
-        var lasting = others.stream().filter(m -> !m.own().equals(JOB)).toList();
+        var lasting = others.stream().filter(m -> !m.own().equals(Workload.JOB)).toList();
         return Stream.of(all, others, running.isEmpty() ? lasting : running).filter(some -> some.size() == 1)
                 .map(List::getFirst).findFirst();
     }
@@ -201,7 +201,7 @@ final class WorkloadReading {
                     .orElse(NONE);
             case "Deployment" ->
                 api.deployment(namespace, name).map(d -> deployment(d, controller, group, pods)).orElse(NONE);
-            case JOB -> api.job(namespace, name).map(j -> job(j, controller, group)).orElse(NONE);
+            case Workload.JOB -> api.job(namespace, name).map(j -> job(j, controller, group)).orElse(NONE);
             case Workload.POD -> new Found(new Workload.Valid(controller.kind(), name));
             default -> invalid(controller.words()
                     + ": a group's pods come from one StatefulSet, Deployment or Job; use one of them");

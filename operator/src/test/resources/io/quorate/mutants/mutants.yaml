@@ -141,7 +141,7 @@
 - {rule: a kubelet that renews seldom is taken for dead in the end, file: core/owners/Situation.java, find: "n.heartbeat().renewedWithin(since)", replace: "n.heartbeat().heardWithin(since)"}
 - {rule: a method has told no lie of a kubelet that renews seldom, file: observe/FenceReading.java, find: "downAfter.plus(heartbeats.of(spec.node()).slack())", replace: "downAfter"}
 - {rule: whoever has deleted a pod its volumes are taken away, file: act/Actor.java, find: "if (s.pod().forced()) {", replace: "if (false) {"}
-- {rule: a Job that finds no place moves no database, file: core/rules/WorkloadFailure.java, find: "instanceof Workload.Valid(String kind, String _) && kind.equals(\"Job\")", replace: "== null"}
+- {rule: a Job that finds no place moves no database, file: core/rules/WorkloadFailure.java, find: "instanceof Workload.Valid(String kind, String _) && kind.equals(Workload.JOB)", replace: "== null"}
 - {rule: a Job that is all there is moves its group, file: core/rules/WorkloadFailure.java, find: "&& Lists.any(s.record().unsettled(), i -> !i.resource().equals(resource) && s.record().rightful(i))", replace: ""}
 - {rule: a Job that was never there has not finished, file: observe/ObjectReading.java, find: "job.equals(finished)", replace: "finished.isPresent()"}
 - {rule: a Job has not finished for being gone, file: observe/IdleReading.java, find: "if (finished) {", replace: "if (true) {"}

@@ -39,7 +39,7 @@ public final class NextPod {
     }
 
     private static boolean sleeps(Situation s, Workload.Refused next) {
-        return !next.workload().kind().equals("Job")
+        return !next.workload().kind().equals(Workload.JOB)
                 && Duration.between(next.woken(), s.state().now()).abs().compareTo(AGAIN) >= 0;
     }
 
@@ -70,10 +70,13 @@ public final class NextPod {
 
     /** A part of the group that cannot start before somebody sees to it. */
     public static Optional<Refusal> stuck(Situation s) {
-        return Lists
-                .find(s.declared().workloads(),
-                        r -> s.record().unsettled(r.name()).isEmpty() && stuck(s, r).isPresent())
-                .flatMap(r -> stuck(s, r));
+        for (var resource : s.declared().workloads()) {
+            var why = s.record().unsettled(resource.name()).isEmpty() ? stuck(s, resource) : Optional.<Refusal>empty();
+            if (why.isPresent()) {
+                return why;
+            }
+        }
+        return Optional.empty();
     }
 
     private static Optional<Refusal> stuck(Situation s, Resource resource) {

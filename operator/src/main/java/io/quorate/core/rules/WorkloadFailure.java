@@ -104,7 +104,8 @@ public record WorkloadFailure(ReleaseReason reason, String resource, GroupRecord
 
     /** A Job finds no place where others run already. It was never meant to move a database, and comes again if it has a schedule. */
     private static boolean waits(Situation s, String resource) {
-        return s.state().workload(resource) instanceof Workload.Valid(String kind, String _) && kind.equals("Job")
+        return s.state().workload(resource) instanceof Workload.Valid(String kind, String _)
+                && kind.equals(Workload.JOB)
                 && Lists.any(s.record().unsettled(), i -> !i.resource().equals(resource) && s.record().rightful(i));
     }
 }
