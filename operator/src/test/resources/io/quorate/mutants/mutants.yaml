@@ -168,7 +168,7 @@
 - {rule: who waits for votes that another node has does not do without, file: agents/AgentBook.java, find: "w.free() || w.vote().equals(node)", replace: "true"}
 - {rule: the floor looks at the pods, file: core/owners/Situation.java, find: "floor = Math.max(floor, pod.epoch().orElse(0));", replace: ""}
 - {rule: the floor looks at the allocations, file: core/owners/Situation.java, find: "floor = Math.max(floor, allotted.map(a -> a.epoch() - ahead).orElse(0L));", replace: ""}
-- {rule: what passed the gate goes into a rebuilt record, file: core/rules/Rebuild.java, find: "for (var pod : s.unknowns()) {", replace: "for (var pod : List.<ObservedPod>of()) {"}
+- {rule: what passed the gate goes into a rebuilt record, file: core/rules/Rebuild.java, find: "for (var pod : s.unknowns()) {", replace: "for (var pod : List.<io.quorate.core.state.ObservedPod>of()) {"}
 - {rule: pods that a lost record may have admitted are taken back, file: core/rules/Rebuild.java, find: "if (!doubtful.isEmpty()) {", replace: "if (false) {"}
 - {rule: of several instances a rebuilt record names none as right, file: core/rules/Rebuild.java, find: "if (unsettled.isEmpty() || !together(unsettled))", replace: "if (unsettled.isEmpty())"}
 - {rule: what runs on under a lost epoch gets one that nobody had, file: core/rules/Rebuild.java, find: "anew ? epoch + 1 : epoch", replace: "epoch"}
