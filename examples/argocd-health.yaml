@@ -1,5 +1,6 @@
-# Argo CD then shows how groups and fencing methods are, and its sync waves wait for them. For its administrators; this adds to
-# the settings that are there: kubectl apply --server-side -f argocd-health.yaml
+# Argo CD health checks for ResourceGroups and FencingMethods. With them, Argo CD shows the health of these objects, and
+# sync waves wait for them. Server-side apply merges them into the existing settings:
+#   kubectl apply --server-side -f argocd-health.yaml
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,4 +1,4 @@
-# A scheduler that must not run twice and keeps nothing on disk.
+# A scheduler that must not run twice and stores nothing on disk.
 apiVersion: quorate.io/v1alpha1
 kind: ResourceGroup
 metadata:
@@ -11,7 +11,7 @@ kind: Deployment
 metadata:
   name: billing-scheduler
 spec:
-  strategy: {type: Recreate}               # RollingUpdate would start the new pod beside the old one
+  strategy: {type: Recreate}               # RollingUpdate would create the new pod while the old one runs
   selector: {matchLabels: {app: billing-scheduler}}
   template:
     metadata:

@@ -1,5 +1,5 @@
-# Home is worker-1. After a failover the group goes back by itself: once worker-1 has been up for half an hour, and only
-# between 2 and 4 o'clock in the night to Sunday.
+# The home node is worker-1. After a failover, the group fails back automatically when worker-1 has been up for 30
+# minutes, but only on Sundays between 02:00 and 04:00.
 apiVersion: quorate.io/v1alpha1
 kind: ResourceGroup
 metadata:
@@ -7,19 +7,19 @@ metadata:
 spec:
   nodes: [worker-1, worker-2, worker-3]
   startup:
-    policy: AllOwners                      # after a power failure: wait for all three,
-    settlingTime: 2m                       # but no longer than this
+    policy: AllOwners                      # after a power failure, wait for all three nodes,
+    settlingTime: 2m                       # but at most this long
   failover:
-    gracePeriod: 30s                       # how long a node is silent before the group believes in its loss
-    applicationFailures:                   # three failures in ten minutes: to the next owner,
+    gracePeriod: 30s                       # how long a node may miss heartbeats before it counts as lost
+    applicationFailures:                   # after three failures in ten minutes, move to the next owner
       limit: 3
       window: 10m
-      avoidFor: 1h                         # and not back for an hour
+      avoidFor: 1h                         # and avoid the node for an hour
   failback:
     policy: Automatic
     soakTime: 30m
     window:
-      schedule: "0 2 * * 0"                # as in a CronJob
+      schedule: "0 2 * * 0"                # CronJob syntax
       timeZone: Europe/Berlin
       duration: 2h
 ---

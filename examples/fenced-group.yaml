@@ -1,5 +1,6 @@
-# A group that moves from a lost node only once a FencingMethod has switched it off; no person's word is taken. A stop that
-# hangs on a node that answers is ended in the same way, a minute after the pod's own grace period.
+# A group that leaves a lost node only after a FencingMethod has powered the node off. It accepts neither self-fencing nor
+# a manual confirmation. Quorate also fences a responsive node if the pod has not stopped one minute after its
+# termination grace period.
 apiVersion: quorate.io/v1alpha1
 kind: ResourceGroup
 metadata:

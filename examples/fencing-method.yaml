@@ -1,5 +1,6 @@
-# How nodes with the label fencing=ipmi are switched off: a Job, made of this PodTemplate. For administrators; apply it in
-# the operator's namespace: kubectl -n quorate-system apply -f fencing-method.yaml. Try it out as docs/fencing.md says.
+# Powers off nodes with the label fencing=ipmi by running a Job from the PodTemplate below. A cluster administrator applies
+# it in the operator's namespace: kubectl -n quorate-system apply -f fencing-method.yaml
+# Test the method as described in docs/fencing.md.
 apiVersion: quorate.io/v1alpha1
 kind: FencingMethod
 metadata:
@@ -8,7 +9,7 @@ spec:
   order: 10                                # lowest first
   nodeSelector: {matchLabels: {fencing: ipmi}}
   attempts: 2
-  timeout: 2m                              # each attempt
+  timeout: 2m                              # per attempt
   type: Job
   job: {podTemplate: fence-ipmi}
 ---
@@ -22,8 +23,8 @@ template:
     containers:
     - name: fence
       image: registry.example.com/fence-agents:1
-      # It must succeed only if the node is off, or has been. QUORATE_NODE, QUORATE_NODE_ADDRESS and QUORATE_BOOT_ID are
-      # set by Quorate.
+      # The command must succeed only if the node has been powered off. Quorate sets QUORATE_NODE, QUORATE_NODE_ADDRESS,
+      # QUORATE_BOOT_ID and QUORATE_PROVIDER_ID.
       command: [/bin/sh, -c, 'fence_ipmilan --action=off --lanplus --ip="bmc-$QUORATE_NODE" --username="$USER" --password="$PASSWORD"']
       envFrom: [{secretRef: {name: fence-ipmi}}]
 ---

@@ -1,5 +1,6 @@
-# Where Quorate's objects name each other: Kustomize needs it wherever it renames them (namePrefix, nameSuffix, and the hash of
-# a generated ConfigMap). In kustomization.yaml: configurations: [kustomize-names.yaml]
+# Tells Kustomize which fields refer to Quorate's objects, or from them to other objects, so that it updates these references
+# when it renames an object (namePrefix, nameSuffix, or the hash suffix of a generated ConfigMap).
+# Add this to kustomization.yaml: configurations: [kustomize-names.yaml]
 nameReference:
 - kind: ResourceGroup
   fieldSpecs:

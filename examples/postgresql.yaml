@@ -1,4 +1,5 @@
-# A database on one of three nodes that can all reach its volume. A volume that is local to one node keeps it there.
+# A database that runs on one of three nodes. All three must be able to reach its volume: with a node-local volume, the group
+# cannot fail over.
 apiVersion: quorate.io/v1alpha1
 kind: ResourceGroup
 metadata:
@@ -20,7 +21,7 @@ spec:
         app: orders-db
         quorate.io/group: orders-db
     spec:
-      # A clean stop is the quickest proof that the old instance has ended: give it the time it needs.
+      # A clean shutdown is the fastest proof that the old instance has stopped, so allow enough time for it.
       terminationGracePeriodSeconds: 60
       containers:
       - name: postgres
@@ -29,11 +30,11 @@ spec:
         env:
         - name: POSTGRES_PASSWORD
           valueFrom: {secretKeyRef: {name: orders-db, key: password}}
-        # The epoch grows with each decision about who is active. Whatever the database writes to can use it as a
-        # fencing token: refuse who comes with a lower one.
+        # The epoch increases whenever the group starts on another node. A system that the database writes to can use it
+        # as a fencing token, by rejecting requests with a lower epoch than the highest it has seen.
         - name: FENCING_TOKEN
           valueFrom: {fieldRef: {fieldPath: "metadata.annotations['quorate.io/epoch']"}}
-        # The group is active once this succeeds.
+        # The group becomes Active when this probe succeeds.
         readinessProbe:
           exec: {command: [pg_isready, -U, postgres]}
           periodSeconds: 2
@@ -53,7 +54,8 @@ metadata:
 stringData:
   password: change-me
 ---
-# Clients connect here: it follows the instance.
+# Clients connect to this Service, which follows the instance. They need timeouts to notice that a node has died: in libpq,
+# set connect_timeout, tcp_user_timeout and the keepalives_* parameters.
 apiVersion: v1
 kind: Service
 metadata:
@@ -71,7 +73,7 @@ spec:
   selector: {app: orders-db}
   ports: [{name: sql, port: 5432}]
 ---
-# A drain may evict the instance: the group moves to the next owner. With minAvailable: 1 a drain would wait for ever.
+# Allows a drain to evict the pod, which moves the group to the next owner. With minAvailable: 1, a drain would never finish.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

@@ -1,4 +1,4 @@
-# Two groups that are never on one node. Should both have to go to the same one, the primary is served.
+# Two groups that never run on the same node. If only one node is available to both, the primary gets it.
 apiVersion: quorate.io/v1alpha1
 kind: ResourceGroup
 metadata:
@@ -15,7 +15,7 @@ spec:
   nodes: [worker-2, worker-3, worker-1]
   constraints:
     startAfter: [{group: ledger}]
-    differentNode: [{group: ledger}]       # strength: Preferred would rather run beside it than not at all
+    differentNode: [{group: ledger}]       # with strength: Preferred, it could share a node as a last resort
 ---
 apiVersion: apps/v1
 kind: StatefulSet

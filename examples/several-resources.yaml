@@ -1,5 +1,5 @@
-# One group of several parts: the broker, then its Service has an endpoint, then what is connected to it. They start in
-# this order, stop in reverse, and move together. More in docs/groups.md.
+# One group with three resources: a broker, its Service, which must have an endpoint, and a client of that Service. They start
+# in this order, stop in reverse order, and move together. See docs/groups.md.
 apiVersion: quorate.io/v1alpha1
 kind: ResourceGroup
 metadata:
@@ -8,10 +8,10 @@ spec:
   nodes: [worker-1, worker-2, worker-3]
   resources:
   - name: broker
-    startTimeout: 10m                      # not ready by then: the next owner is tried
+    startTimeout: 10m                      # if it is not ready by then, the group tries the next owner
   - name: endpoint
     after: [broker]
-    ref: {apiVersion: v1, kind: Service, name: broker}     # waited for, never changed
+    ref: {apiVersion: v1, kind: Service, name: broker}     # Quorate waits for it, and never modifies it
   - name: bridge
     after: [endpoint]
 ---

@@ -1,4 +1,4 @@
-# The smallest group: where it may run, in order of preference. Everything else has a default.
+# The smallest group lists the nodes on which the workload may run, in order of preference. All other fields have defaults.
 apiVersion: quorate.io/v1alpha1
 kind: ResourceGroup
 metadata:
@@ -6,7 +6,7 @@ metadata:
 spec:
   nodes: [worker-1, worker-2, worker-3]
 ---
-# The workload stays your own. The label in its pod template is all that Quorate needs; it never scales it.
+# An ordinary workload. Quorate needs only the label in its pod template, and never scales it.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
