@@ -118,7 +118,7 @@ groups:
     annotations:
       summary: No operator looks after groups
       description: "What runs goes on, but nothing is started or moved. See kubectl get pods -n quorate-system -l app.kubernetes.io/component=operator"
-      runbook_url: docs/runbook.md#no-operator-leads-or-one-is-blind
+      runbook_url: docs/runbook.md#no-operator-is-leader-or-an-operator-cannot-reach-the-api-server
 
   # The age begins anew each time that the operator does, which is every few minutes while it hears nothing.
   - alert: QuorateOperatorBlind
@@ -129,4 +129,4 @@ groups:
     annotations:
       summary: Operator {{ or $labels.pod $labels.instance }} has not heard from the API server for {{ $value | humanizeDuration }}
       description: "It cannot lead. See kubectl logs -n {{ $labels.namespace }} {{ $labels.pod }}"
-      runbook_url: docs/runbook.md#no-operator-leads-or-one-is-blind
+      runbook_url: docs/runbook.md#no-operator-is-leader-or-an-operator-cannot-reach-the-api-server
