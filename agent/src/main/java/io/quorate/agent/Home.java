@@ -33,8 +33,6 @@ final class Home implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Home.class);
     private static final String PRIVATE = "rwx------";
     private static final String MEMBER = "member";
-    /** Bytes that some hundred groups need at most. */
-    static final long ROOM = 1 << 20;
     /** Whoever waits for the folder has locked it. */
     private static final String NEXT = "next";
 
@@ -106,18 +104,7 @@ final class Home implements AutoCloseable {
 
     /** Why nothing more can be kept, if that is so. */
     Optional<String> trouble() {
-        return trouble(state.getParent(), ROOM);
-    }
-
-    static Optional<String> trouble(Path folder, long room) {
-        if (!Files.isWritable(folder)) {
-            return Optional.of(folder + " can't be written to");
-        }
-        var disk = folder.toFile();
-        // One that is only memory may have no size, and is never full.
-        return disk.getTotalSpace() > 0 && disk.getFreeSpace() < room
-                ? Optional.of(folder + " is full")
-                : Optional.empty();
+        return DiskSpace.problem(state.getParent());
     }
 
     private static void setAside(Path state) throws IOException {

@@ -62,7 +62,7 @@ final class Permits {
 
     /** Why no other pod can get one, if that is so. */
     Optional<String> trouble() {
-        return Home.trouble(folder, Home.ROOM);
+        return DiskSpace.problem(folder);
     }
 
     /** The same, unless the pod has ended meanwhile. */

@@ -29,9 +29,9 @@ class HomeTest {
     void a_full_disk_is_told_of_before_anything_is_lost() {
         var unlimited = Path.of("/proc");
 
-        assertThat(Home.trouble(dir, 0)).isEmpty();
-        assertThat(Home.trouble(dir, Long.MAX_VALUE)).contains(dir + " is full");
-        assertThat(Home.trouble(unlimited, Long.MAX_VALUE)).as("it has no size")
+        assertThat(DiskSpace.problem(dir, 0)).isEmpty();
+        assertThat(DiskSpace.problem(dir, Long.MAX_VALUE)).contains(dir + " is full");
+        assertThat(DiskSpace.problem(unlimited, Long.MAX_VALUE)).as("it has no size")
                 .isNotEqualTo(Optional.of(unlimited + " is full"));
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import io.quorate.record.Json;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -20,10 +21,9 @@ import java.util.List;
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record AgentAnswer(String version, String address, List<DutyFile> groups, List<String> over, List<String> gone) {
 
-    static AgentAnswer of(InetSocketAddress here, Mailbox.Content content, List<String> over, List<String> gone) {
-        return new AgentAnswer(content.version(), text(here),
-                content.duties().values().stream().map(DutyFile::of).toList(), over,
-                gone);
+    static AgentAnswer of(InetSocketAddress here, String version, Collection<Duty> duties, List<String> over,
+            List<String> gone) {
+        return new AgentAnswer(version, text(here), duties.stream().map(DutyFile::of).toList(), over, gone);
     }
 
     private static String text(InetSocketAddress here) {

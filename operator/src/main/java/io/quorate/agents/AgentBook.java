@@ -142,7 +142,7 @@ public final class AgentBook implements Agents {
 
     /** A node's agent asks: whether another does so under the same name. */
     synchronized Optional<Namesakes.Clash> clash(String node, AgentReport report) {
-        return namesakes.asks(report.agent(node).member(), report.address(),
+        return namesakes.asks(Orders.Agent.of(node, report).member(), report.address(),
                 Lists.any(report.groups(), g -> !g.guards().isEmpty() || !g.loose().isEmpty()));
     }
 
@@ -151,7 +151,7 @@ public final class AgentBook implements Agents {
      * groups of which something else is known now.
      */
     synchronized List<Declaration> heard(String node, AgentReport report) {
-        var heard = new Heard(report.agent(node), report.byUid(),
+        var heard = new Heard(Orders.Agent.of(node, report), report.byUid(),
                 Objects.requireNonNullElse(report.trouble(), ""));
         var before = agents.put(node, heard);
         apart.remove(node);

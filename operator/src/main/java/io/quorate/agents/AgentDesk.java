@@ -127,7 +127,7 @@ public final class AgentDesk implements HttpHandler {
             Duration patience) throws InterruptedException {
         var told = leader.book().await(node, report.known(), patience);
         var untold = report.groups().stream().filter(g -> !told.duties().containsKey(g.uid())).toList();
-        return AgentAnswer.of(here, told,
+        return AgentAnswer.of(here, told.version(), told.duties().values(),
                 // A node that votes on an epoch goes on to do so until there is a later one.
                 uids(untold, g -> leader.book().epoch(g.uid()).orElse(0) > g.epoch()),
                 uids(untold, g -> leader.book().epoch(g.uid()).isEmpty() && leader.gone(g.name(), g.uid())));

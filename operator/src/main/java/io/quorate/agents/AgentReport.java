@@ -4,11 +4,8 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.quorate.core.licence.Licence;
-import io.quorate.core.licence.Member;
 import io.quorate.record.Json;
 import io.quorate.record.LicenceFile;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,10 +67,6 @@ public record AgentReport(long number, String address, int port, String known, L
     }
 
     AgentReport withTrouble(String other) { return new AgentReport(number, address, port, known, groups, other); }
-
-    Orders.Agent agent(String node) {
-        return new Orders.Agent(new Member(node, number), new InetSocketAddress(InetAddress.ofLiteral(address), port));
-    }
 
     /** By uid. */
     Map<String, Group> byUid() {

@@ -10,6 +10,7 @@ import io.quorate.core.record.Instance;
 import io.quorate.core.record.Mandate;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.spec.QuorumPolicy;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +30,13 @@ public final class Orders {
     private Orders() {}
 
     /** A node's agent, as it was heard last. */
-    public record Agent(Member member, InetSocketAddress address) {}
+    public record Agent(Member member, InetSocketAddress address) {
+
+        static Agent of(String node, AgentReport report) {
+            return new Agent(new Member(node, report.number()),
+                    new InetSocketAddress(InetAddress.ofLiteral(report.address()), report.port()));
+        }
+    }
 
     /**
      * By node; nothing for nodes without an agent.
