@@ -5,7 +5,7 @@
 
   <groupId>io.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Quorate</name>
   <description>Keeps workloads that must not run twice running on exactly one node of an ordered list.</description>
@@ -20,8 +20,12 @@
     <!-- First, because it says what is missing. -->
     <module>e2e/controlplane</module>
     <module>crds</module>
-    <module>operator</module>
+    <module>core</module>
+    <module>protocol</module>
     <module>agent</module>
+    <module>cluster</module>
+    <module>cli</module>
+    <module>operator</module>
     <module>dist</module>
     <module>e2e</module>
   </modules>
@@ -57,6 +61,10 @@
     <cel.version>0.14.0</cel.version>
     <!-- Later ones need Netty 4.2, and the Kubernetes client has 4.1. -->
     <grpc.version>1.82.4</grpc.version>
+    <netty.version>4.1.135.Final</netty.version>
+    <protobuf.version>4.35.1</protobuf.version>
+    <guava.version>33.6.0-jre</guava.version>
+    <error-prone-annotations.version>2.48.0</error-prone-annotations.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <junit.version>6.0.1</junit.version>
     <assertj.version>3.27.6</assertj.version>
@@ -124,8 +132,84 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>quorate-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-protocol</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-agent</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>quorate-operator</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-core</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-protocol</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-agent</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-cluster</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <!-- The agent and the operator share the libraries of one image, so both must resolve the same versions. -->
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java</artifactId>
+        <version>${protobuf.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.errorprone</groupId>
+        <artifactId>error_prone_annotations</artifactId>
+        <version>${error-prone-annotations.version}</version>
       </dependency>
       <dependency>
         <groupId>io.javaoperatorsdk</groupId>
@@ -166,13 +250,6 @@
         <groupId>io.grpc</groupId>
         <artifactId>grpc-netty</artifactId>
         <version>${grpc.version}</version>
-        <exclusions>
-          <!-- The Kubernetes client brings all of it, in one version. -->
-          <exclusion>
-            <groupId>io.netty</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.grpc</groupId>
@@ -289,6 +366,7 @@
             <trimStackTrace>true</trimStackTrace>
             <systemPropertyVariables>
               <quorate.full>${quorate.full}</quorate.full>
+              <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/build/test-logging.properties</java.util.logging.config.file>
             </systemPropertyVariables>
           </configuration>
         </plugin>

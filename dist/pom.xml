@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.quorate</groupId>
     <artifactId>quorate</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
 
   <artifactId>quorate-dist</artifactId>
@@ -26,8 +26,11 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>quorate-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>quorate-agent</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -82,7 +85,7 @@
           <finalName>quorate</finalName>
           <archive>
             <manifest>
-              <mainClass>io.quorate.Main</mainClass>
+              <mainClass>io.quorate.dist.Launcher</mainClass>
               <addClasspath>true</addClasspath>
               <classpathPrefix>lib/</classpathPrefix>
             </manifest>
@@ -103,7 +106,7 @@
               </includes>
               <archive combine.self="override">
                 <manifestEntries>
-                  <Class-Path>lib/quorate-agent-${project.version}.jar lib/quorate-operator-${project.version}.jar</Class-Path>
+                  <Class-Path>lib/quorate-agent-${project.version}.jar lib/quorate-protocol-${project.version}.jar lib/quorate-core-${project.version}.jar</Class-Path>
                 </manifestEntries>
               </archive>
             </configuration>
@@ -139,16 +142,24 @@
             </goals>
             <configuration>
               <target>
-                <!-- What an agent needs. Of all libraries Java would look into each, and load BouncyCastle as a security provider. -->
-                <pathconvert property="agent.libraries" pathsep=" ">
-                  <sort>
-                    <fileset dir="${image}" includes="lib/quorate-*,lib/slf4j-*,lib/jackson-core-*,lib/jackson-databind-*,lib/jackson-annotations-*,lib/grpc-*,lib/netty-*,lib/protobuf-java-*,lib/guava-*,lib/failureaccess-*,lib/gson-*,lib/perfmark-*"/>
-                  </sort>
-                  <map from="${image}/" to=""/>
+                <!-- Only the agent's own dependencies: Java would open every library, and load BouncyCastle as a security provider. -->
+                <loadfile property="agent.dependencies" srcFile="${root}/agent/target/classpath">
+                  <filterchain>
+                    <replacestring from="${path.separator}" to=" "/>
+                  </filterchain>
+                </loadfile>
+                <pathconvert property="agent.missing" setonempty="false">
+                  <restrict>
+                    <filelist dir="${image}" files="${agent.dependencies}"/>
+                    <not>
+                      <exists/>
+                    </not>
+                  </restrict>
                 </pathconvert>
+                <fail if="agent.missing" message="The agent needs ${agent.missing}, but the image has another version: pin one in the root pom.xml."/>
                 <jar destfile="${image}/quorate-agent.jar">
                   <manifest>
-                    <attribute name="Class-Path" value="${agent.libraries}"/>
+                    <attribute name="Class-Path" value="lib/quorate-agent-${project.version}.jar ${agent.dependencies}"/>
                   </manifest>
                 </jar>
               </target>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.quorate</groupId>
     <artifactId>quorate</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -45,7 +45,7 @@
                 <configuration>
                   <executable>java</executable>
                   <arguments>
-                    <argument>../src/main/java/io/quorate/e2e/Needs.java</argument>
+                    <argument>../src/main/java/io/quorate/e2e/binaries/Needs.java</argument>
                     <argument>${project.build.directory}/missing</argument>
                   </arguments>
                   <skip>${skipTests}</skip>

@@ -25,6 +25,8 @@
       <directory>${root}</directory>
       <outputDirectory>/</outputDirectory>
       <includes>
+        <include>*.md</include>
+        <include>docs/**</include>
         <include>charts/**</include>
         <include>crds/*.yaml</include>
         <include>examples/**</include>

@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* At most one node runs a group, by votes that run out.                   *)
 (*                                                                         *)
-(* A voter keeps on disk the last thing that it gave its word for [Word].  *)
+(* A voter keeps on disk the last thing that it gave its word for [PersistedVote].  *)
 (* It repeats that at any time, also right after a start. It gives its word*)
 (* for anything higher only when its last grant has run out, or its holder *)
 (* has said that it is over. A seal is the word that nobody runs the group *)
@@ -13,7 +13,7 @@
 (* operators that see old records, without compare-and-set, and after etcd *)
 (* was restored.                                                           *)
 (*                                                                         *)
-(* Time goes by in ticks, for all alike: Hold stands for [Terms.hold] with *)
+(* Time goes by in ticks, for all alike: Hold stands for [LeaseTiming.hold] with *)
 (* what clocks may differ, and the time to stop. Messages are late or lost.*)
 (* A request that was late is one with less time left when the voter gets  *)
 (* it; a grant ages under way. Of two grants from one voter to one node    *)
@@ -34,7 +34,7 @@ CONSTANTS
 
 On(rule) == rule \notin Broken
 
-(* [Licence.grants], [Licence.seals] *)
+(* [VotingConfig.grants], [VotingConfig.seals] *)
 Majority(list) == Cardinality(list) \div 2 + 1
 Seals(list) == Cardinality(list) - Majority(list) + (IF On("any seals meet any grants") THEN 1 ELSE 0)
 
@@ -65,7 +65,7 @@ Init ==
     /\ sealed = {}
     /\ starts = 0
 
-(* [Holder.until]: its processes are not frozen. *)
+(* [LeaseHolder.until]: its processes are not frozen. *)
 Votes(n) == {v \in Nodes : vote[n][v] > 0}
 Runs(n) == Cardinality(Votes(n)) >= Majority(Nodes)
 
@@ -118,7 +118,7 @@ Start(v) ==
 
 Uncounted(n) == vote' = [vote EXCEPT ![n] = Nothing] /\ way' = [way EXCEPT ![n] = Nothing]
 
-(* [Holder.told] *)
+(* [LeaseHolder.told] *)
 Tell(n, e) ==
     /\ told[n] < e
     /\ told' = [told EXCEPT ![n] = e] /\ over' = over \ {n}
@@ -132,7 +132,7 @@ End(n) ==
     /\ Uncounted(n)
     /\ UNCHANGED <<told, word, lock, sealed, starts>>
 
-(* [Holder.answered] *)
+(* [LeaseHolder.answered] *)
 Hear(n, v) ==
     /\ way[n][v] > 0
     /\ vote' = [vote EXCEPT ![n][v] = Max(@, IF On("a grant counts from the request") THEN way[n][v] ELSE Hold)]

@@ -2,30 +2,30 @@ package io.quorate;
 
 import io.fabric8.kubernetes.client.Config;
 import io.quorate.admission.GateWebhook;
-import io.quorate.agents.AgentBook;
-import io.quorate.agents.AgentDesk;
+import io.quorate.agents.AgentRegistry;
 import io.quorate.agents.AgentServer;
+import io.quorate.agents.AgentSyncHandler;
 import io.quorate.agents.AgentTokens;
-import io.quorate.cli.CommandLine;
-import io.quorate.core.licence.Terms;
-import io.quorate.port.AgentDriver;
-import io.quorate.port.KubernetesApi;
-import io.quorate.serving.TrustedServer;
+import io.quorate.config.AgentSettings;
+import io.quorate.config.Settings;
+import io.quorate.core.voting.LeaseTiming;
+import io.quorate.log.Log;
+import io.quorate.port.client.Connection;
+import io.quorate.port.client.KubernetesApi;
+import io.quorate.port.objects.AgentCsiDriver;
+import io.quorate.serving.TlsServer;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The operator's process; with arguments, the command line. */
+/** The operator's process. */
 public final class Main {
 
     private Main() {}
 
     /** Runs until it is told to stop; settings come from environment variables {@code QUORATE_*}. */
     public static void main(String[] args) throws InterruptedException {
-        if (args.length > 0) {
-            System.exit(CommandLine.run(args));
-        }
         try {
             Log.begin(System.getenv());
             run(System.getenv());
@@ -46,21 +46,22 @@ public final class Main {
         var api = new KubernetesApi(client, settings.namespace());
         var webhook = webhookPort
                 .map(p -> GateWebhook.open(p,
-                        () -> agents.filter(a -> !a.leaving()).isPresent() && AgentDriver.ready(api), api, api, clock));
+                        () -> agents.filter(a -> !a.leaving()).isPresent() && AgentCsiDriver.ready(api), api, api,
+                        clock));
         // Each operator begins with a book of its own, and believes nothing that an earlier one did.
         var watch = new LeadershipLoop(() -> new QuorateOperator(client, settings, clock,
-                agents.map(a -> new AgentBook(AgentServer.keys(api),
-                        Optional.of(Terms.of(a.hold())).filter(_ -> !a.leaving())))));
+                agents.map(a -> new AgentRegistry(AgentServer.keys(api),
+                        Optional.of(LeaseTiming.of(a.hold())).filter(_ -> !a.leaving())))));
         var tokens = new AgentTokens(api, settings.namespace(), clock);
         var desk = agents.map(a -> AgentServer.open(a.port(), a.host(),
-                new AgentDesk(() -> watch.operator().flatMap(QuorateOperator::agents), tokens::node),
+                new AgentSyncHandler(() -> watch.operator().flatMap(QuorateOperator::agents), tokens::node),
                 settings.namespace(), api, api, clock));
-        var probes = new Probes(port, watch, () -> webhook.map(TrustedServer::trusted).orElse(true),
+        var probes = new Probes(port, watch, () -> webhook.map(TlsServer::trusted).orElse(true),
                 new MetricsPage(watch)::text);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             probes.close();
             watch.close();
-            Stream.concat(webhook.stream(), desk.stream()).forEach(TrustedServer::close);
+            Stream.concat(webhook.stream(), desk.stream()).forEach(TlsServer::close);
         }, "stop"));
         watch.run();
     }

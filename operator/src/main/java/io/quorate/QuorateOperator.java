@@ -13,23 +13,33 @@ import io.javaoperatorsdk.operator.processing.event.EventSourceManager;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.quorate.act.Actor;
 import io.quorate.act.FenceActor;
-import io.quorate.agents.AgentBook;
-import io.quorate.agents.AgentDesk;
+import io.quorate.agents.AgentRegistry;
+import io.quorate.agents.AgentSyncHandler;
 import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.config.Settings;
 import io.quorate.core.state.Agents;
-import io.quorate.observe.BrakeReading;
-import io.quorate.observe.FenceReading;
-import io.quorate.observe.Heartbeats;
 import io.quorate.observe.Observer;
-import io.quorate.port.AskedOnce;
-import io.quorate.port.KubernetesApi;
-import io.quorate.port.LookedAfter;
+import io.quorate.observe.heartbeat.Heartbeats;
+import io.quorate.observe.node.BrakeReading;
+import io.quorate.observe.node.FenceReading;
+import io.quorate.port.cache.CachingApi;
+import io.quorate.port.client.KubernetesApi;
+import io.quorate.port.objects.OperatorScope;
+import io.quorate.reconcile.AgentCoordinator;
+import io.quorate.reconcile.FencingMethodReconciler;
+import io.quorate.reconcile.FinalizerErrorReporter;
+import io.quorate.reconcile.GroupEvaluator;
+import io.quorate.reconcile.GroupReconciler;
+import io.quorate.reconcile.NodeFenceReconciler;
+import io.quorate.reconcile.RelocationReconciler;
 import io.quorate.record.ClusterRecords;
 import io.quorate.record.GroupRecords;
 import io.quorate.record.NodeRecords;
 import io.quorate.report.Events;
 import io.quorate.report.Reporter;
+import io.quorate.watch.InformerStores;
+import io.quorate.watch.Wakeups;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -62,12 +72,12 @@ public final class QuorateOperator implements AutoCloseable {
             new ThreadPoolExecutor.CallerRunsPolicy());
     private final Wakeups wakeups;
     private final Heartbeats heartbeats;
-    private final AskedOnce looks;
+    private final CachingApi looks;
     /** The lead is lost, a kind of object cannot be listened to any more, or it was closed. */
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final Optional<AgentLeader> agents;
+    private final Optional<AgentCoordinator> agents;
     private final String namespace;
-    private final Optional<LeadLease> lease;
+    private final Optional<LeaderLeaseMonitor> lease;
     private final String identity = identity();
     private volatile boolean started;
     private volatile boolean leads;
@@ -82,18 +92,18 @@ public final class QuorateOperator implements AutoCloseable {
     }
 
     /** @param agents is told of each group that was looked at */
-    public QuorateOperator(KubernetesClient client, Settings settings, Clock clock, Optional<AgentBook> agents) {
+    public QuorateOperator(KubernetesClient client, Settings settings, Clock clock, Optional<AgentRegistry> agents) {
         namespace = settings.namespace();
-        lease = settings.leaseName().map(name -> new LeadLease(client, settings.namespace(), name, identity));
+        lease = settings.leaseName().map(name -> new LeaderLeaseMonitor(client, settings.namespace(), name, identity));
         leads = lease.isEmpty();
         var api = new KubernetesApi(client, settings.namespace());
         heartbeats = new Heartbeats(System::nanoTime, settings.nodeDownAfter(), settings.massSilenceDelay());
         var events = new Events(api, clock, storyteller);
         wakeups = new Wakeups(client, settings, heartbeats, events,
                 new ClusterRecords(api, settings.namespace(), clock));
-        this.agents = agents.map(b -> new AgentLeader(b, wakeups, api));
+        this.agents = agents.map(b -> new AgentCoordinator(b, wakeups, api));
         var said = agents.map(Agents.class::cast).orElse(Agents.NONE);
-        looks = new AskedOnce(api, wakeups::told, System::nanoTime);
+        looks = new CachingApi(api, wakeups::told, System::nanoTime);
         var groupRecords = new GroupRecords(looks, clock);
         var nodeRecords = new NodeRecords(looks, settings.namespace());
         var observer = new Observer(looks, clock, heartbeats, groupRecords, nodeRecords, settings.kubelets(),
@@ -104,12 +114,13 @@ public final class QuorateOperator implements AutoCloseable {
                     .withStopOnInformerErrorDuringStartup(false).withInformerStoppedHandler(this::deaf)
                     .withReconciliationTerminationTimeout(Duration.ofSeconds(5))
                     .withExecutorService(Executors.newVirtualThreadPerTaskExecutor())
-                    .withMetrics(new FinalizerRefusals(reporter));
+                    .withMetrics(new FinalizerErrorReporter(reporter));
             settings.leaseName()
                     .ifPresent(name -> overrider.withLeaderElectionConfiguration(LeaderElectionConfigurationBuilder
                             .aLeaderElectionConfiguration(name).withLeaseNamespace(settings.namespace())
                             // The SDK would take the host's name, and of two on one host both would lead.
-                            .withIdentity(identity).withExitOnStopLeading(false).withRetryPeriod(LeadLease.INTERVAL)
+                            .withIdentity(identity).withExitOnStopLeading(false)
+                            .withRetryPeriod(LeaderLeaseMonitor.INTERVAL)
                             .withLeaderCallbacks(new LeaderCallbacks(() -> leads = true, this::lost, id -> {}))
                             .build()));
         });
@@ -118,7 +129,7 @@ public final class QuorateOperator implements AutoCloseable {
                 new BrakeReading(settings.fenceShare(), wakeups::nodes)), fencing, events, clock,
                 settings.namespace(), wakeups::told);
         var reconciler = new GroupReconciler(
-                new GroupLooks(looks, observer, reporter, System::nanoTime, heartbeats::sighted,
+                new GroupEvaluator(looks, observer, reporter, System::nanoTime, heartbeats::sighted,
                         new Semaphore(LOOKS, true)),
                 new Actor(looks, groupRecords, nodeRecords, settings.namespace(), clock, said),
                 reporter, events, wakeups, fences, api::release, agents);
@@ -137,7 +148,7 @@ public final class QuorateOperator implements AutoCloseable {
 
     private static <R extends HasMetadata> void watched(ControllerConfigurationOverrider<R> controller,
             Settings settings) {
-        controller.withItemStore(Kept.store(settings)).withInformerListLimit(Kept.PAGE);
+        controller.withItemStore(InformerStores.store(settings)).withInformerListLimit(InformerStores.PAGE);
         if (!settings.watched().isEmpty()) {
             controller.settingNamespaces(settings.watched());
         }
@@ -179,13 +190,13 @@ public final class QuorateOperator implements AutoCloseable {
     /** Those that it could have nodes fenced with, as last heard; none while it stands by. */
     List<FencingMethod> fencingMethods() {
         return leads()
-                ? wakeups.fencingMethods().stream().filter(m -> LookedAfter.by(namespace, m)).toList()
+                ? wakeups.fencingMethods().stream().filter(m -> OperatorScope.by(namespace, m)).toList()
                 : List.of();
     }
 
     /** What tells agents of groups; empty while it stands by. */
-    public Optional<AgentDesk.Leader> agents() {
-        return agents.filter(_ -> leads()).map(AgentDesk.Leader.class::cast);
+    public Optional<AgentSyncHandler.Leader> agents() {
+        return agents.filter(_ -> leads()).map(AgentSyncHandler.Leader.class::cast);
     }
 
     /** How long ago the API server answered last. */
@@ -200,7 +211,7 @@ public final class QuorateOperator implements AutoCloseable {
      */
     public void start() {
         wakeups.tellRecords(looks);
-        lease.ifPresent(LeadLease::watch);
+        lease.ifPresent(LeaderLeaseMonitor::watch);
         try {
             operator.start();
         } catch (OperatorException e) {
@@ -227,13 +238,13 @@ public final class QuorateOperator implements AutoCloseable {
     public synchronized void close() {
         var led = leads;
         ended.countDown();
-        lease.ifPresent(LeadLease::close);
+        lease.ifPresent(LeaderLeaseMonitor::close);
         // What it is told of until the end, it hands on to these.
         try (wakeups) {
             operator.stop();
         }
         if (led) {
-            lease.ifPresent(LeadLease::giveBack);
+            lease.ifPresent(LeaderLeaseMonitor::giveBack);
         }
         tellTheRest();
     }

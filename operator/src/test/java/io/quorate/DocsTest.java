@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaPropsOrArray;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.quorate.draw.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.Test;
 class DocsTest {
 
     private static final Path ROOT = Path.of("..");
-    private static final Path SOURCES = Path.of("src/main/java/io/quorate");
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
     private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```$");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
@@ -51,7 +51,7 @@ class DocsTest {
     @Test
     void each_source_file_that_the_architecture_names_exists() throws IOException {
         assertThat(found(SOURCE, Files.readString(ROOT.resolve("docs/architecture.md")))).isNotEmpty()
-                .allSatisfy(file -> assertThat(SOURCES.resolve(file)).exists());
+                .allSatisfy(file -> assertThat(Checkout.source(file)).exists());
     }
 
     @Test
@@ -92,7 +92,7 @@ class DocsTest {
             return Stream.concat(docs.filter(p -> p.toString().endsWith(".md")),
                     Stream.of("README.md", "CONTRIBUTING.md", "KNOWN_ISSUES.md", "charts/quorate/README.md",
                             "examples/README.md",
-                            "operator/src/test/resources/corpus/README.md").map(ROOT::resolve))
+                            "core/src/test/resources/corpus/README.md").map(ROOT::resolve))
                     .toList();
         }
     }

@@ -9,14 +9,31 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.quorate.draw.Checkout;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Who may import whom: what decides knows no Kubernetes; one package reads it, others write. */
-@AnalyzeClasses(packages = "io.quorate", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.quorate", importOptions = LayersTest.ProductClasses.class)
 class LayersTest {
+
+    /** Leaves out the tests and fixtures that other modules put on the class path. */
+    static final class ProductClasses implements ImportOption {
+
+        private final Set<String> names = Checkout.sources().stream().map(Checkout::className)
+                .collect(Collectors.toSet());
+
+        @Override
+        public boolean includes(Location location) {
+            return names.contains(location.asURI().toString().replaceAll(".*/(?=io/quorate/)|(\\$.*)?\\.class$", "")
+                    .replace('/', '.'));
+        }
+    }
 
     @ArchTest
     static final ArchRule the_decision_knows_java_alone = classes().that().resideInAPackage("io.quorate.core..")
@@ -28,10 +45,11 @@ class LayersTest {
             .orShould().callMethod(System.class, "currentTimeMillis");
 
     @ArchTest
-    static final ArchRule records_know_the_decision_and_the_port = onlyUses("record", "core", "port");
+    static final ArchRule records_know_the_decision_and_the_port = onlyUses("record", "core", "port", "json", "wire");
 
     @ArchTest
-    static final ArchRule observing_knows_the_decision_and_records = onlyUses("observe", "core", "record", "port");
+    static final ArchRule observing_knows_the_decision_and_records = onlyUses("observe", "core", "record", "port",
+            "json");
 
     @ArchTest
     static final ArchRule acting_knows_the_decision_and_records = onlyUses("act", "core", "record", "port");
@@ -48,7 +66,7 @@ class LayersTest {
 
     @ArchTest
     static final ArchRule what_agents_are_told_knows_the_decision_and_records = onlyUses("agents", "core", "record",
-            "serving", "port");
+            "serving", "port", "json", "wire");
 
     @ArchTest
     static final ArchRule the_webhook_knows_who_serves_it = onlyUses("admission", "serving", "port");
@@ -64,13 +82,17 @@ class LayersTest {
     static final ArchRule only_the_port_and_entry_points_know_the_client = noClasses().that()
             .resideInAPackage("io.quorate..").and().resideOutsideOfPackage("io.quorate.api..").and()
             .haveNameNotMatching(
-                    "io\\.quorate\\.(port\\.(KubernetesApi|JsonPatches|RequestMeter)|Connection|Main|QuorateOperator|LeadLease|AnnouncedReboots|Wakeups|cli\\..*)(\\$.*)?")
+                    "io\\.quorate\\.(port\\.client\\.\\w+|Main|QuorateOperator|LeaderLeaseMonitor|watch\\.(AnnouncedReboots|Wakeups)|cli\\..*)(\\$.*)?")
             .should().dependOnClassesThat(resideInAPackage("io.fabric8.kubernetes.client..")
                     .and(not(name("io.fabric8.kubernetes.client.CustomResource")))
                     .and(not(name("io.fabric8.kubernetes.client.informers.cache.ItemStore"))));
 
     @ArchTest
     static final ArchRule packages_form_no_circle = slices().matching("io.quorate.(*)..").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule packages_of_the_agent_form_no_cycle = slices().matching("io.quorate.agent.(*)..").should()
+            .beFreeOfCycles();
 
     /** Each room of the decision knows only rooms below it. */
     @ArchTest

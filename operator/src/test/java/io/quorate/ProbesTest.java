@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.config.Settings;
+import io.quorate.fixture.Manifests;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -12,6 +12,8 @@ import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.config.Settings;
+import io.quorate.fixture.Manifests;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

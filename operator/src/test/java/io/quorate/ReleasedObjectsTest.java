@@ -9,6 +9,7 @@ import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.fixture.ReleasedSamples;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,18 +19,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Objects of the API as released versions wrote them: this one knows every field, and keeps it. */
 class ReleasedObjectsTest {
 
-    static List<Path> situations() { return Released.situations(); }
+    static List<Path> situations() { return ReleasedSamples.situations(); }
 
     @ParameterizedTest
     @MethodSource("situations")
     void what_is_read_is_all_there_was(Path situation) {
         assertThat(Stream.of(ResourceGroup.class, Relocation.class, NodeFence.class, FencingMethod.class)
-                .flatMap(kind -> Released.objects(situation, kind.getSimpleName()).flatMap(o -> lost(o, kind))))
+                .flatMap(kind -> ReleasedSamples.objects(situation, kind.getSimpleName()).flatMap(o -> lost(o, kind))))
                 .isEmpty();
     }
 
     private static Stream<String> lost(JsonNode object, Class<? extends HasMetadata> kind) {
-        var read = Released.tree(Serialization.asJson(Released.read(object, kind)));
+        var read = ReleasedSamples.tree(Serialization.asJson(ReleasedSamples.read(object, kind)));
         return Stream.of("spec", "status").filter(object::has)
                 .flatMap(part -> lost(kind.getSimpleName() + "." + part, object.get(part), read.path(part)));
     }

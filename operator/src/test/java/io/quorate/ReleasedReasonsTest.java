@@ -3,6 +3,8 @@ package io.quorate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.draw.Checkout;
+import io.quorate.fixture.ReleasedSamples;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,21 +21,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Alerts and scripts go by what released versions said in conditions: it is said today, too. */
 class ReleasedReasonsTest {
 
-    /** Situations, and what is said of groups in them. */
-    private static final Path CORPUS = Path.of("src/test/resources/corpus");
-    private static final Path SOURCES = Path.of("src/main/java/io/quorate");
-
-    static List<Path> reasons() { return Released.files("reasons.yaml"); }
+    static List<Path> reasons() { return ReleasedSamples.files("reasons.yaml"); }
 
     @ParameterizedTest
     @MethodSource("reasons")
     void a_group_has_each_condition_with_each_reason(Path file) {
-        var said = Released.files(CORPUS, "**/then.yaml").map(Released::tree)
+        var said = ReleasedSamples.files(Checkout.CORPUS, "**/then.yaml").map(ReleasedSamples::tree)
                 .flatMap(then -> then.path("conditions").propertyStream())
                 .map(c -> c.getKey() + " " + String.join(" ", List.of(c.getValue().asText().split(" ")).subList(0, 2)))
                 .collect(Collectors.toSet());
 
-        assertThat(conditions(Released.tree(file).get("ResourceGroup")).map(c -> String.join(" ", c.getFirst(),
+        assertThat(conditions(ReleasedSamples.tree(file).get("ResourceGroup")).map(c -> String.join(" ", c.getFirst(),
                 c.get(1).toUpperCase(Locale.ROOT), c.get(2)))).isNotEmpty().filteredOn(reason -> !said.contains(reason))
                 .isEmpty();
     }
@@ -41,11 +39,11 @@ class ReleasedReasonsTest {
     @ParameterizedTest
     @MethodSource("reasons")
     void an_owner_has_each_reason(Path file) {
-        var said = Released.files(CORPUS, "**/then.yaml").map(Released::tree)
+        var said = ReleasedSamples.files(Checkout.CORPUS, "**/then.yaml").map(ReleasedSamples::tree)
                 .flatMap(then -> then.path("votes").valueStream())
                 .map(vote -> vote.asText().split(" ")[2]).collect(Collectors.toSet());
 
-        assertThat(Released.tree(file).get("owners").valueStream().map(JsonNode::asText)).isNotEmpty()
+        assertThat(ReleasedSamples.tree(file).get("owners").valueStream().map(JsonNode::asText)).isNotEmpty()
                 .filteredOn(reason -> !said.contains(reason)).isEmpty();
     }
 
@@ -53,11 +51,11 @@ class ReleasedReasonsTest {
     @ParameterizedTest
     @MethodSource("reasons")
     void relocations_fences_and_methods_have_the_words(Path file) {
-        var words = Released.files(SOURCES, "**.java").flatMap(source -> words(source).stream())
+        var words = Checkout.sources().stream().flatMap(source -> words(source).stream())
                 .collect(Collectors.toSet());
 
         assertThat(Stream.of("Relocation", "NodeFence", "FencingMethod").flatMap(kind -> conditions(
-                Released.tree(file).get(kind))).flatMap(List::stream)).isNotEmpty()
+                ReleasedSamples.tree(file).get(kind))).flatMap(List::stream)).isNotEmpty()
                 .filteredOn(word -> !words.contains(word))
                 .isEmpty();
     }

@@ -3,6 +3,7 @@ package io.quorate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.fixture.ReleasedSamples;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,18 +21,18 @@ class ReleasedSchemasTest {
             // Objects that were made then have it written down. It is still 2m, and 5m where another operator reboots.
             ".spec.timeout: default");
 
-    static List<Path> definitions() { return Released.files("crds/*.yaml"); }
+    static List<Path> definitions() { return ReleasedSamples.files("crds/*.yaml"); }
 
     @ParameterizedTest
     @MethodSource("definitions")
     void each_object_of_then_is_one_of_today(Path file) {
-        var before = Released.tree(file);
-        var now = Released.tree(Path.of("../crds").resolve(file.getFileName()));
+        var before = ReleasedSamples.tree(file);
+        var now = ReleasedSamples.tree(Path.of("../crds").resolve(file.getFileName()));
 
         assertThat(now.at("/spec/names")).isEqualTo(before.at("/spec/names"));
         assertThat(now.at("/spec/scope")).isEqualTo(before.at("/spec/scope"));
         assertThat(before.at("/spec/versions").valueStream()).isNotEmpty().allSatisfy(version -> assertThat(
-                Narrowed.places(schema(version), schema(versions(now).filter(v -> v.get("served").asBoolean())
+                SchemaNarrowing.places(schema(version), schema(versions(now).filter(v -> v.get("served").asBoolean())
                         .filter(v -> v.get("name").equals(version.get("name"))).findFirst().orElseThrow())))
                 .filteredOn(place -> !MEANT.contains(place)).isEmpty());
     }
@@ -39,10 +40,13 @@ class ReleasedSchemasTest {
     @Test
     void each_value_of_the_chart_is_still_taken() {
         var chart = Path.of("../charts/quorate");
-        assertThat(Released.files("chart/values.schema.json")).isNotEmpty().allSatisfy(file -> assertThat(
-                Narrowed.places(Released.tree(file), Released.tree(chart.resolve("values.schema.json")))).isEmpty());
-        assertThat(Released.files("chart/values.yaml")).isNotEmpty().allSatisfy(
-                file -> assertNamed("", Released.tree(file), Released.tree(chart.resolve("values.yaml"))));
+        assertThat(ReleasedSamples.files("chart/values.schema.json")).isNotEmpty().allSatisfy(file -> assertThat(
+                SchemaNarrowing.places(ReleasedSamples.tree(file),
+                        ReleasedSamples.tree(chart.resolve("values.schema.json"))))
+                .isEmpty());
+        assertThat(ReleasedSamples.files("chart/values.yaml")).isNotEmpty().allSatisfy(
+                file -> assertNamed("", ReleasedSamples.tree(file),
+                        ReleasedSamples.tree(chart.resolve("values.yaml"))));
     }
 
     private static void assertNamed(String path, JsonNode before, JsonNode now) {

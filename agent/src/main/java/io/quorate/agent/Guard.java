@@ -1,5 +1,8 @@
 package io.quorate.agent;
 
+import io.quorate.agent.freeze.PermitStore;
+import io.quorate.agent.freeze.PodFreezer;
+import io.quorate.agent.host.BootClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
  * A process of its own beside the agent: it halts what may not run any more, though the agent hangs or has died. It knows
  * nothing else, and does without a library for its log: that would need a good part of its memory.
  */
-final class Guard {
+public final class Guard {
 
     private static final Duration ROUND = Duration.ofMillis(100);
 
@@ -20,8 +23,8 @@ final class Guard {
     /** Arguments: the folder of the permits, and where the control groups are mounted. */
     public static void main(String[] args) throws IOException {
         var said = new ArrayList<String>();
-        var brake = new Brake(new Permits(Path.of(args[0]), said::add), Path.of(args[1]), Machine.boot(),
-                Machine::uptime, said::add);
+        var brake = new PodFreezer(new PermitStore(Path.of(args[0]), said::add), Path.of(args[1]), BootClock.boot(),
+                BootClock::uptime, said::add);
         var before = List.<String>of();
         while (!Thread.interrupted()) {
             brake.hold();

@@ -1,6 +1,6 @@
 package io.quorate.agent;
 
-import io.quorate.Log;
+import io.quorate.log.Log;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

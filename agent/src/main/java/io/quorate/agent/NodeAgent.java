@@ -1,6 +1,16 @@
 package io.quorate.agent;
 
-import io.quorate.agents.Duty;
+import io.quorate.agent.csi.CsiNodeServer;
+import io.quorate.agent.csi.Kubelet;
+import io.quorate.agent.freeze.PermitStore;
+import io.quorate.agent.host.BootClock;
+import io.quorate.agent.pods.PodSupervisor;
+import io.quorate.agent.pods.ReleasedPodStore;
+import io.quorate.agent.sync.AssignmentStore;
+import io.quorate.agent.sync.OperatorClient;
+import io.quorate.agent.vote.VoterStateStore;
+import io.quorate.agent.vote.VotingService;
+import io.quorate.wire.Assignment;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,12 +26,12 @@ final class NodeAgent implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
     private static final Duration LOOK = Duration.ofMillis(500);
 
-    private final DutyFolder duties;
-    private final Agent agent;
-    private final Pods pods;
-    private final VolumePlugin plugin;
+    private final AssignmentStore duties;
+    private final VotingService agent;
+    private final PodSupervisor pods;
+    private final CsiNodeServer plugin;
     private final Kubelet kubelet;
-    private final Optional<OperatorLine> operator;
+    private final Optional<OperatorClient> operator;
     private final ScheduledExecutorService clock = Executors.newScheduledThreadPool(3,
             Thread.ofPlatform().daemon().name("clock-", 0).factory());
 
@@ -31,18 +41,19 @@ final class NodeAgent implements AutoCloseable {
      * @throws IOException if a folder or the address can't be used
      */
     NodeAgent(Settings settings) throws IOException {
-        agent = new Agent(Home.open(settings.folder(), settings.node()), Machine::uptime, settings.address());
-        duties = new DutyFolder(settings.folder().resolve("duties"));
-        pods = new Pods(agent, new Permits(settings.permits(), LOG::error),
-                new Released(settings.folder().resolve("released")), settings.controlGroups(), Machine.boot(),
-                Machine::uptime);
+        agent = new VotingService(VoterStateStore.open(settings.folder(), settings.node()), BootClock::uptime,
+                settings.address());
+        duties = new AssignmentStore(settings.folder().resolve("duties"));
+        pods = new PodSupervisor(agent, new PermitStore(settings.permits(), LOG::error),
+                new ReleasedPodStore(settings.folder().resolve("released")), settings.controlGroups(), BootClock.boot(),
+                BootClock::uptime);
         tell();
         var _ = clock.scheduleWithFixedDelay(always(this::round), 0, 1, TimeUnit.SECONDS);
         var _ = clock.scheduleWithFixedDelay(always(agent::seal), 1, 1, TimeUnit.SECONDS);
         var _ = clock.scheduleWithFixedDelay(pods::look, 0, LOOK.toMillis(), TimeUnit.MILLISECONDS);
-        plugin = new VolumePlugin(settings.node(), settings.kubelet(), pods);
+        plugin = new CsiNodeServer(settings.node(), settings.kubelet(), pods);
         kubelet = new Kubelet(settings.kubelet());
-        operator = settings.operator().map(o -> new OperatorLine(o, settings.identity().resolve("token"),
+        operator = settings.operator().map(o -> new OperatorClient(o, settings.identity().resolve("token"),
                 settings.identity().resolve("ca.crt"), agent, pods, duties, () -> {
                     round();
                     agent.seal();
@@ -79,7 +90,7 @@ final class NodeAgent implements AutoCloseable {
         }
     }
 
-    private void tell(Duty duty) {
+    private void tell(Assignment duty) {
         try {
             agent.told(duty);
         } catch (IOException e) {
@@ -96,9 +107,9 @@ final class NodeAgent implements AutoCloseable {
      */
     void end(Duration patience) throws IOException, InterruptedException {
         var part = patience.dividedBy(3);
-        var alone = Machine.uptime().plus(part);
+        var alone = BootClock.uptime().plus(part);
         // Whoever deletes its pod gets another: then nothing has to last.
-        while (!agent.followed() && kubelet.answers() && Machine.uptime().compareTo(alone) < 0) {
+        while (!agent.followed() && kubelet.answers() && BootClock.uptime().compareTo(alone) < 0) {
             Thread.sleep(LOOK);
         }
         while (!agent.followed() && !kubelet.answers() && !pods.running().isEmpty()) {
@@ -107,9 +118,9 @@ final class NodeAgent implements AutoCloseable {
         if (kubelet.answers()) {
             agent.end(pods.running());
         }
-        var latest = Machine.uptime().plus(part.multipliedBy(2));
+        var latest = BootClock.uptime().plus(part.multipliedBy(2));
         while (!agent.followed() && kubelet.answers() && (pods.guarded() || agent.owes())
-                && Machine.uptime().compareTo(latest) < 0) {
+                && BootClock.uptime().compareTo(latest) < 0) {
             Thread.sleep(LOOK);
         }
         if (!agent.followed()) {
@@ -123,7 +134,7 @@ final class NodeAgent implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        operator.ifPresent(OperatorLine::close);
+        operator.ifPresent(OperatorClient::close);
         clock.shutdownNow();
         plugin.close();
         agent.close();

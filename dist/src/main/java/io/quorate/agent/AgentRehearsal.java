@@ -6,10 +6,16 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
-import io.quorate.agents.Duty;
-import io.quorate.core.licence.Licence;
-import io.quorate.core.licence.Member;
-import io.quorate.core.licence.Terms;
+import io.quorate.agent.csi.CsiNodeServer;
+import io.quorate.agent.csi.Message;
+import io.quorate.agent.host.BootClock;
+import io.quorate.agent.sync.AssignmentStore;
+import io.quorate.agent.vote.VoterStateStore;
+import io.quorate.agent.vote.VotingService;
+import io.quorate.core.voting.LeaseTiming;
+import io.quorate.core.voting.Member;
+import io.quorate.core.voting.VotingConfig;
+import io.quorate.wire.Assignment;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -48,7 +54,7 @@ final class AgentRehearsal {
                 var operator = new RehearsedOperator(Files.createDirectories(folder.resolve("identity")))) {
             var address = free();
             var duty = duty(Map.of(member(home), address, w2.self(), w2.address(), w3.self(), w3.address()));
-            new DutyFolder(home.resolve("duties")).put(duty);
+            new AssignmentStore(home.resolve("duties")).put(duty);
             w2.told(duty);
             w3.told(duty);
 
@@ -73,19 +79,20 @@ final class AgentRehearsal {
     }
 
     private static Member member(Path home) throws IOException {
-        try (var open = Home.open(home, "w1")) {
+        try (var open = VoterStateStore.open(home, "w1")) {
             return open.self();
         }
     }
 
-    private static Agent voter(Path home) throws IOException {
-        return new Agent(Home.open(home, home.getFileName().toString()), Machine::uptime,
+    private static VotingService voter(Path home) throws IOException {
+        return new VotingService(VoterStateStore.open(home, home.getFileName().toString()), BootClock::uptime,
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
 
-    private static Duty duty(Map<Member, InetSocketAddress> owners) {
-        return new Duty(UUID.randomUUID().toString(), "shop/orders-db", "secret", owners, 1,
-                Optional.of(new Licence(1, List.copyOf(owners.keySet()), Terms.of(Duration.ofSeconds(8)))), false, 0,
+    private static Assignment duty(Map<Member, InetSocketAddress> owners) {
+        return new Assignment(UUID.randomUUID().toString(), "shop/orders-db", "secret", owners, 1,
+                Optional.of(new VotingConfig(1, List.copyOf(owners.keySet()), LeaseTiming.of(Duration.ofSeconds(8)))),
+                false, 0,
                 Map.of(),
                 Set.of(POD));
     }
@@ -100,7 +107,7 @@ final class AgentRehearsal {
         var volume = new Message(Message.EMPTY
                 .with(4, kubelet + "/pods/" + POD + "/volumes/kubernetes.io~csi/votes/mount").fields().toBuilder()
                 .mergeField(8, Field.newBuilder().addLengthDelimited(pod.fields().toByteString()).build()).build());
-        ClientCalls.blockingUnaryCall(channel, VolumePlugin.descriptor("csi.v1.Node/NodePublishVolume"),
+        ClientCalls.blockingUnaryCall(channel, CsiNodeServer.descriptor("csi.v1.Node/NodePublishVolume"),
                 CallOptions.DEFAULT.withWaitForReady(), volume);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.agent;
 
-import io.quorate.agents.Permit;
+import io.quorate.agent.host.BootClock;
+import io.quorate.wire.Permit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ final class GuardRehearsal {
     /** Argument: a folder for it. */
     public static void main(String[] args) throws IOException {
         var permits = Files.createDirectories(Path.of(args[0], "permits"));
-        var permit = new Permit("3f0c", 1, Machine.boot(), Machine.uptime().plus(LONG_ENOUGH.dividedBy(2)), false);
+        var permit = new Permit("3f0c", 1, BootClock.boot(), BootClock.uptime().plus(LONG_ENOUGH.dividedBy(2)), false);
         Files.writeString(permits.resolve("8a7d"), permit.text());
         var group = Files.createDirectories(Path.of(args[0], "control-groups", "pod8a7d"));
         Files.writeString(group.resolve("cgroup.freeze"), "0");

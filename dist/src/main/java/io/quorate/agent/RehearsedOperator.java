@@ -3,8 +3,8 @@ package io.quorate.agent;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.quorate.agents.AgentAnswer;
-import io.quorate.record.Json;
+import io.quorate.json.Json;
+import io.quorate.wire.SyncResponse;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -55,7 +55,7 @@ final class RehearsedOperator implements AutoCloseable {
         try (exchange) {
             exchange.getRequestBody().readAllBytes();
             Thread.sleep(1000);
-            var answer = Json.write(new AgentAnswer("1", null, List.of(), List.of(), List.of()))
+            var answer = Json.write(new SyncResponse("1", null, List.of(), List.of(), List.of()))
                     .getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, answer.length);
             exchange.getResponseBody().write(answer);

@@ -1,8 +1,8 @@
 package io.quorate.dist;
 
 import io.fabric8.kubernetes.client.Config;
-import io.quorate.Connection;
 import io.quorate.cli.CommandLine;
+import io.quorate.port.client.Connection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

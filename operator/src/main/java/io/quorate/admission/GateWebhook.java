@@ -6,8 +6,8 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookC
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.WebhookClientConfig;
 import io.quorate.port.AdmissionApi;
 import io.quorate.port.SecretApi;
-import io.quorate.serving.Callers;
-import io.quorate.serving.TrustedServer;
+import io.quorate.serving.CaBundleTarget;
+import io.quorate.serving.TlsServer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
@@ -37,20 +37,20 @@ public final class GateWebhook {
      * @param votes whether nodes have agents that new pods have to wait for
      * @throws IllegalArgumentException if the port is taken
      */
-    public static TrustedServer open(int port, BooleanSupplier votes, AdmissionApi api, SecretApi secrets,
+    public static TlsServer open(int port, BooleanSupplier votes, AdmissionApi api, SecretApi secrets,
             Clock clock) {
-        return new TrustedServer(
-                new TrustedServer.Door("QUORATE_WEBHOOK_PORT", port, "/gate", e -> answer(e, votes), PAUSE),
+        return new TlsServer(
+                new TlsServer.Door("QUORATE_WEBHOOK_PORT", port, "/gate", e -> answer(e, votes), PAUSE),
                 () -> apiServers(api), secrets, clock);
     }
 
-    static Callers.Known apiServers(AdmissionApi api) {
+    static CaBundleTarget.Known apiServers(AdmissionApi api) {
         var webhook = api.webhook(NAME).orElseThrow(() -> new IllegalStateException(
                 "MutatingWebhookConfiguration " + NAME + " is missing: install the chart again"));
         var client = webhook.getWebhooks().getFirst().getClientConfig();
         var trusted = Optional.ofNullable(client.getCaBundle()).map(b -> Base64.getDecoder().decode(b))
                 .map(b -> new String(b, StandardCharsets.US_ASCII)).orElse("");
-        return new Callers.Known(host(client), trusted, certificates -> api
+        return new CaBundleTarget.Known(host(client), trusted, certificates -> api
                 .update(new MutatingWebhookConfigurationBuilder(webhook).editFirstWebhook().editClientConfig()
                         .withCaBundle(Base64.getEncoder()
                                 .encodeToString(certificates.getBytes(StandardCharsets.US_ASCII)))

@@ -5,9 +5,9 @@ import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.port.Api;
 import io.quorate.port.SecretApi;
-import io.quorate.serving.Callers;
+import io.quorate.serving.CaBundleTarget;
 import io.quorate.serving.SharedSecret;
-import io.quorate.serving.TrustedServer;
+import io.quorate.serving.TlsServer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
@@ -36,16 +36,16 @@ public final class AgentServer {
      * @param namespace the operator's own
      * @throws IllegalArgumentException if the port is taken
      */
-    public static TrustedServer open(int port, String host, AgentDesk desk, String namespace, Api api,
+    public static TlsServer open(int port, String host, AgentSyncHandler desk, String namespace, Api api,
             SecretApi secrets, Clock clock) {
-        return new TrustedServer(new TrustedServer.Door("QUORATE_AGENT_PORT", port, "/agents", desk, PAUSE),
+        return new TlsServer(new TlsServer.Door("QUORATE_AGENT_PORT", port, "/agents", desk, PAUSE),
                 () -> agents(host, namespace, api), secrets, clock);
     }
 
-    private static Callers.Known agents(String host, String namespace, Api api) {
+    private static CaBundleTarget.Known agents(String host, String namespace, Api api) {
         var before = api.configMap(namespace, TRUSTED);
         var trusted = before.map(ConfigMap::getData).map(d -> d.get(CERTIFICATES)).orElse("");
-        return new Callers.Known(host, trusted, certificates -> {
+        return new CaBundleTarget.Known(host, trusted, certificates -> {
             var next = new ConfigMapBuilder().withNewMetadata().withNamespace(namespace).withName(TRUSTED)
                     .addToLabels(Names.RECORD_LABEL, "agents").addToLabels("app.kubernetes.io/managed-by", "quorate")
                     .withResourceVersion(before.map(m -> m.getMetadata().getResourceVersion()).orElse(null))

@@ -17,11 +17,11 @@ final class ServingIdentity extends X509ExtendedKeyManager {
 
     private static final String ALIAS = "gate";
 
-    private final AtomicReference<Issued> current = new AtomicReference<>();
+    private final AtomicReference<ServerCertificate> current = new AtomicReference<>();
 
-    void show(Issued issued) { current.set(issued); }
+    void show(ServerCertificate issued) { current.set(issued); }
 
-    Optional<Issued> shown() { return Optional.ofNullable(current.get()); }
+    Optional<ServerCertificate> shown() { return Optional.ofNullable(current.get()); }
 
     SSLContext context() {
         try {

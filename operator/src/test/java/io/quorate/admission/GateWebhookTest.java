@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
-import io.quorate.serving.TrustedServer;
+import io.quorate.serving.TlsServer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -33,7 +33,7 @@ class GateWebhookTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final ChartObjects objects = new ChartObjects("{url: 'https://127.0.0.1/gate'}");
-    private final TrustedServer webhook = GateWebhook.open(0, () -> false, objects, objects, Clock.systemUTC());
+    private final TlsServer webhook = GateWebhook.open(0, () -> false, objects, objects, Clock.systemUTC());
     private HttpClient apiServer;
 
     @BeforeEach

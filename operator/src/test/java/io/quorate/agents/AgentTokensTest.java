@@ -3,7 +3,7 @@ package io.quorate.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenReviewStatus;
-import io.quorate.Manifests;
+import io.quorate.fixture.Manifests;
 import io.quorate.port.ApiException;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.quorate.model;
 
+import io.quorate.draw.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,7 +21,6 @@ record Spec(String text) {
     static final List<Path> FILES = Stream.of("Quorate", "Voting", "Offer")
             .map(m -> Path.of("src/test/tla", m + ".tla"))
             .toList();
-    private static final Path CODE = Path.of("src/main/java");
 
     private static final Pattern COMMENT = Pattern.compile("\\(\\*.*?\\*\\)|\\\\\\*[^\n]*", Pattern.DOTALL);
     private static final Pattern NAME = Pattern.compile("\\[([A-Z]\\w*(?:\\.\\w+)*)]");
@@ -96,14 +96,11 @@ record Spec(String text) {
     private static Predicate<Class<?>> named(String name) { return t -> t.getSimpleName().equals(name); }
 
     private static Optional<Class<?>> type(String name) {
-        try (var files = Files.walk(CODE)) {
-            var file = files.filter(f -> f.endsWith(name + ".java")).findFirst();
-            var path = file.map(f -> CODE.relativize(f).toString().replace('/', '.').replaceAll("\\.java$", ""));
-            return path.isEmpty()
+        try {
+            var file = Checkout.sources().stream().filter(f -> f.endsWith(name + ".java")).findFirst();
+            return file.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(Class.forName(path.get(), false, Spec.class.getClassLoader()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+                    : Optional.of(Class.forName(Checkout.className(file.get()), false, Spec.class.getClassLoader()));
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(e);
         }

@@ -2,10 +2,9 @@ package io.quorate.mutants;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.quorate.draw.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,12 +14,12 @@ import java.util.stream.Collectors;
  *
  * @param rule what the rule says
  * @param file below {@code src/main/java/io/quorate}
- * @param find text that occurs there once; white space counts as one blank
+ * @param find text that occurs there once; white space between tokens is ignored
  * @param replace what stands there without the rule
  */
 record Mutant(String rule, String file, String find, String replace) {
 
-    private static final Path SOURCES = Path.of("src/main/java/io/quorate");
+    private static final Pattern TOKEN = Pattern.compile("\\w+|\\S");
 
     static List<Mutant> all() throws IOException {
         try (var yaml = Mutant.class.getResourceAsStream("mutants.yaml")) {
@@ -45,8 +44,9 @@ record Mutant(String rule, String file, String find, String replace) {
 
     /** The source without the rule. */
     String source() throws IOException {
-        var source = Files.readString(SOURCES.resolve(file));
-        var words = Arrays.stream(find.strip().split("\\s+")).map(Pattern::quote).collect(Collectors.joining("\\s+"));
+        var source = Files.readString(Checkout.source(file));
+        var words = TOKEN.matcher(find).results().map(t -> Pattern.quote(t.group()))
+                .collect(Collectors.joining("\\s*"));
         var places = Pattern.compile(words).matcher(source).results().toList();
         if (places.size() != 1) {
             throw new IllegalStateException(file + ": '" + find + "' stands there " + places.size()

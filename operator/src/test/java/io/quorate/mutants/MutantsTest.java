@@ -29,7 +29,7 @@ class MutantsTest {
     /** What may notice, the quickest first. */
     private static final List<Guard> GUARDS = List.of(new Guard("test of its name", MutantsTest::namesake),
             whole("corpus", "io.quorate.core.CorpusTest"),
-            whole("heartbeat worlds", "io.quorate.observe.HeartbeatWorldsTest"),
+            whole("heartbeat worlds", "io.quorate.observe.heartbeat.HeartbeatWorldsTest"),
             whole("small worlds", "io.quorate.core.SmallWorldsTest"),
             whole("simulation", "io.quorate.simulation.SimulationTest"));
 

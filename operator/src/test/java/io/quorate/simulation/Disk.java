@@ -1,8 +1,8 @@
 package io.quorate.simulation;
 
-import io.quorate.agents.Duty;
-import io.quorate.core.licence.Member;
-import io.quorate.core.licence.Promises;
+import io.quorate.core.voting.Member;
+import io.quorate.core.voting.VoterState;
+import io.quorate.wire.Assignment;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -11,15 +11,15 @@ final class Disk {
 
     final Member self;
     /** By group. */
-    final Map<String, Promises> promises = new TreeMap<>();
+    final Map<String, VoterState> promises = new TreeMap<>();
     /** What an operator has told last, by group. */
-    final Map<String, Duty> duties = new TreeMap<>();
+    final Map<String, Assignment> duties = new TreeMap<>();
 
     Disk(Member self) {
         this.self = self;
     }
 
-    Promises of(String group) {
-        return promises.getOrDefault(group, Promises.NONE);
+    VoterState of(String group) {
+        return promises.getOrDefault(group, VoterState.NONE);
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.simulation;
 
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Instance;
-import io.quorate.observe.Heartbeats;
+import io.quorate.observe.heartbeat.Heartbeats;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;

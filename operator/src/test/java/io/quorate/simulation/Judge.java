@@ -10,7 +10,7 @@ import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.state.Recorded;
-import io.quorate.observe.Durations;
+import io.quorate.observe.policy.Durations;
 import io.quorate.record.GroupRecords;
 import io.quorate.record.NodeRecords;
 import java.time.Clock;

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
-import io.quorate.port.AgentDriver;
+import io.quorate.port.objects.AgentCsiDriver;
 import io.quorate.simulation.Shapes.Container;
 import java.time.ZoneOffset;
 import java.util.HashMap;
@@ -173,7 +173,8 @@ final class Kubelet {
             over(machine, pod);
         } else {
             machine.awaited.putIfAbsent(uid, new Machine.Container(pod.getMetadata().getName(), uid,
-                    Controllers.group(pod), Controllers.resource(pod), random.nextInt(8) == 0, AgentDriver.asked(pod)));
+                    Controllers.group(pod), Controllers.resource(pod), random.nextInt(8) == 0,
+                    AgentCsiDriver.asked(pod)));
         }
     }
 

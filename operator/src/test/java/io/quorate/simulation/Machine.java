@@ -1,6 +1,6 @@
 package io.quorate.simulation;
 
-import io.quorate.agents.Permit;
+import io.quorate.wire.Permit;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;

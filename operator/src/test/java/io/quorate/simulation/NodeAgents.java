@@ -1,9 +1,9 @@
 package io.quorate.simulation;
 
-import io.quorate.agents.AgentBook;
-import io.quorate.core.licence.Member;
-import io.quorate.core.licence.Terms;
-import io.quorate.port.AgentDriver;
+import io.quorate.agents.AgentRegistry;
+import io.quorate.core.voting.LeaseTiming;
+import io.quorate.core.voting.Member;
+import io.quorate.port.objects.AgentCsiDriver;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ final class NodeAgents {
     private final Random random;
     private final AgentNetwork network;
     /** Empty if there never are any. */
-    private Optional<Terms> terms = Optional.empty();
+    private Optional<LeaseTiming> terms = Optional.empty();
     private boolean installed;
     /** Whether new pods are to do without them, as they are to be taken away. */
     private boolean leaving;
@@ -38,7 +38,7 @@ final class NodeAgents {
 
     /** In some schedules. */
     void plan() {
-        terms = Optional.of(Terms.of(Duration.ofSeconds(3 + random.nextInt(8))));
+        terms = Optional.of(LeaseTiming.of(Duration.ofSeconds(3 + random.nextInt(8))));
         world.tell(() -> "there are agents, with " + terms.orElseThrow());
         if (random.nextInt(4) > 0) {
             install();
@@ -59,8 +59,8 @@ final class NodeAgents {
     }
 
     /** What an operator knows of them. */
-    Optional<AgentBook> book(Supplier<Duration> clock) {
-        return terms.map(_ -> new AgentBook(uid -> "key of " + uid, terms.filter(_ -> !leaving), clock));
+    Optional<AgentRegistry> book(Supplier<Duration> clock) {
+        return terms.map(_ -> new AgentRegistry(uid -> "key of " + uid, terms.filter(_ -> !leaving), clock));
     }
 
     /** Operators that start from now on have groups run without votes. */
@@ -75,7 +75,7 @@ final class NodeAgents {
 
     /** A person restarts what has waited for an agent. Once there is no such pod any more, the agents go. */
     private void takeAway() {
-        var asking = world.server.pods.values().stream().filter(AgentDriver::asked).toList();
+        var asking = world.server.pods.values().stream().filter(AgentCsiDriver::asked).toList();
         if (asking.isEmpty()) {
             installed = false;
             terms = Optional.empty();
@@ -185,7 +185,7 @@ final class NodeAgents {
             world.everywhere().forEach(m -> m.agent = null);
             world.tell(() -> "all agents start anew");
         }
-        var lock = terms.map(Terms::lock).orElseThrow().toMillis();
+        var lock = terms.map(LeaseTiming::lock).orElseThrow().toMillis();
         machine.apartUntil = world.millis + lock - 2000 + random.nextInt(8000);
     }
 

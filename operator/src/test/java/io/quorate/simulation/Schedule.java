@@ -1,6 +1,6 @@
 package io.quorate.simulation;
 
-import io.quorate.core.licence.Licence;
+import io.quorate.core.voting.VotingConfig;
 import io.quorate.port.ApiException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,7 +53,7 @@ final class Schedule {
 
     /** Two nodes have no votes. */
     private int fewest() {
-        return world.agents.planned() && random.nextInt(5) > 0 ? Licence.FEWEST : 2;
+        return world.agents.planned() && random.nextInt(5) > 0 ? VotingConfig.FEWEST : 2;
     }
 
     private void declare(String name, Wishes wishes) {

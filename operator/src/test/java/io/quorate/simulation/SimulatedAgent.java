@@ -1,15 +1,15 @@
 package io.quorate.simulation;
 
-import io.quorate.agents.AgentDesk;
-import io.quorate.agents.AgentReport;
-import io.quorate.agents.Duty;
-import io.quorate.agents.Permit;
-import io.quorate.core.licence.Licence;
-import io.quorate.core.licence.Member;
-import io.quorate.core.licence.Promises;
-import io.quorate.core.licence.Question;
-import io.quorate.core.licence.Seat;
-import io.quorate.record.LicenceFile;
+import io.quorate.agents.AgentSyncHandler;
+import io.quorate.core.voting.Member;
+import io.quorate.core.voting.VoteRequest;
+import io.quorate.core.voting.VoterState;
+import io.quorate.core.voting.VotingConfig;
+import io.quorate.core.voting.VotingParticipant;
+import io.quorate.wire.Assignment;
+import io.quorate.wire.Permit;
+import io.quorate.wire.SyncRequest;
+import io.quorate.wire.VotingConfigJson;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Comparator;
@@ -33,13 +33,13 @@ final class SimulatedAgent {
     private final Machine machine;
     private final AgentNetwork network;
     private final Disk disk;
-    private final Map<String, Seat> seats = new TreeMap<>();
-    private final Map<String, Duty> duties = new TreeMap<>();
+    private final Map<String, VotingParticipant> seats = new TreeMap<>();
+    private final Map<String, Assignment> duties = new TreeMap<>();
     /** Groups that have left this node, and up to when it says so. */
     private final Map<String, Duration> left = new HashMap<>();
     private String known = "";
     private SimulatedOperator operator;
-    private AgentReport said;
+    private SyncRequest said;
     private Duration saidAt = Duration.ZERO;
     /** Up to when what runs here may get votes that last; empty while its process is to go on. */
     private Optional<Duration> latest = Optional.empty();
@@ -48,18 +48,18 @@ final class SimulatedAgent {
         this.machine = machine;
         this.network = network;
         disk = machine.disk;
-        disk.promises.forEach((g, promises) -> seats.put(g, Seat.started(promises, now())));
+        disk.promises.forEach((g, promises) -> seats.put(g, VotingParticipant.started(promises, now())));
         disk.duties.values().forEach(this::told);
     }
 
     private Duration now() { return machine.uptime(network.millis()); }
 
-    private Seat seat(String group) {
-        return seats.getOrDefault(group, Seat.started(Promises.NONE, now()));
+    private VotingParticipant seat(String group) {
+        return seats.getOrDefault(group, VotingParticipant.started(VoterState.NONE, now()));
     }
 
     /** What it says goes on the disk first. */
-    private Seat change(String group, UnaryOperator<Seat> change) {
+    private VotingParticipant change(String group, UnaryOperator<VotingParticipant> change) {
         var next = change.apply(seat(group));
         disk.promises.put(group, next.promises());
         seats.put(group, next);
@@ -95,13 +95,13 @@ final class SimulatedAgent {
         return true;
     }
 
-    private void ask(Duty duty) {
+    private void ask(Assignment duty) {
         var group = duty.group();
         // Where votes do not count it goes on to look who is there: they may count again.
         if (duty.licence().isPresent() || duty.withdrawn() && !duty.pods().isEmpty()) {
             var number = network.number();
             change(group, s -> s.asks(number, now())).question(disk.self, now()).map(q -> duty.withdrawn()
-                    ? new Question(q.asks(), q.epoch(), q.lock(), false)
+                    ? new VoteRequest(q.asks(), q.epoch(), q.lock(), false)
                     : q).ifPresent(q -> tell(duty, a -> a.isAsked(group, number, q)));
         } else if (left.containsKey(group)) {
             seat(group).holder().map(h -> h.licence().epoch())
@@ -109,7 +109,7 @@ final class SimulatedAgent {
         }
     }
 
-    private void tell(Duty duty, AgentNetwork.Letter letter) {
+    private void tell(Assignment duty, AgentNetwork.Letter letter) {
         duty.owners().entrySet().stream().sorted(Map.Entry.comparingByKey(Comparator.comparing(Member::node)))
                 .forEach(owner -> network.send(machine, owner.getValue(), letter));
     }
@@ -119,7 +119,7 @@ final class SimulatedAgent {
         return Optional.ofNullable(duties.get(group)).map(d -> d.owners().get(sender));
     }
 
-    private void isAsked(String group, long number, Question question) {
+    private void isAsked(String group, long number, VoteRequest question) {
         address(group, question.asks()).ifPresent(back -> {
             var answer = seat(group).answer(question, now(), duties.get(group).settled());
             change(group, s -> s.votes(answer.next()));
@@ -139,13 +139,13 @@ final class SimulatedAgent {
             operator = next;
             said = report;
             saidAt = now();
-            if (AgentDesk.hear(next.agents(), machine.node, report).isPresent()) {
+            if (AgentSyncHandler.hear(next.agents(), machine.node, report).isPresent()) {
                 saidAt = saidAt.minus(PATIENCE);
                 return;
             }
         }
         try {
-            var answer = AgentDesk.tell(next.agents(), machine.node, report, machine.address, Duration.ZERO);
+            var answer = AgentSyncHandler.tell(next.agents(), machine.node, report, machine.address, Duration.ZERO);
             known = answer.version();
             for (var duty : answer.duties()) {
                 if (!duty.equals(disk.duties.put(duty.group(), duty))) {
@@ -159,9 +159,9 @@ final class SimulatedAgent {
         }
     }
 
-    private void told(Duty duty) {
+    private void told(Assignment duty) {
         var group = duty.group();
-        var latest = Math.max(Optional.ofNullable(duties.get(group)).map(Duty::epoch).orElse(0L),
+        var latest = Math.max(Optional.ofNullable(duties.get(group)).map(Assignment::epoch).orElse(0L),
                 seat(group).holder().map(h -> h.licence().epoch()).orElse(0L));
         if (duty.epoch() < latest) {
             return;
@@ -173,7 +173,7 @@ final class SimulatedAgent {
             change(group, s -> s.told(l));
             left.remove(group);
         });
-        duties.merge(group, duty.bound(seat(group).holder()), Duty::again);
+        duties.merge(group, duty.bound(seat(group).holder()), Assignment::again);
     }
 
     private void forget(String group, boolean gone) {
@@ -194,7 +194,7 @@ final class SimulatedAgent {
                 .filter(p -> p.holds(machine.bootId(), now()));
     }
 
-    private Optional<Permit> permit(Duty duty) {
+    private Optional<Permit> permit(Assignment duty) {
         var own = seat(duty.group());
         return duty.permit(machine.bootId(), own.holder(), own.forGood());
     }
@@ -217,18 +217,18 @@ final class SimulatedAgent {
         return Optional.ofNullable(duties.get(permit.group())).flatMap(d -> d.next(pod, permit, permit(d), now()));
     }
 
-    private AgentReport report() {
-        return new AgentReport(disk.self.number(), machine.address.getAddress().getHostAddress(),
+    private SyncRequest report() {
+        return new SyncRequest(disk.self.number(), machine.address.getAddress().getHostAddress(),
                 machine.address.getPort(), known, duties.values().stream().map(this::report).toList(), null);
     }
 
-    private AgentReport.Group report(Duty duty) {
+    private SyncRequest.Group report(Assignment duty) {
         var own = seat(duty.group());
         var holder = own.holder().filter(h -> !h.over());
         var lives = holder.filter(_ -> !duty.withdrawn());
-        var epoch = duty.licence().map(Licence::epoch).orElse(0L);
-        return new AgentReport.Group(duty.group(), duty.name(), duty.latest(own.holder(), own.voter().word().epoch()),
-                lives.map(h -> LicenceFile.of(h.licence())).orElse(null),
+        var epoch = duty.licence().map(VotingConfig::epoch).orElse(0L);
+        return new SyncRequest.Group(duty.group(), duty.name(), duty.latest(own.holder(), own.voter().word().epoch()),
+                lives.map(h -> VotingConfigJson.of(h.licence())).orElse(null),
                 lives.filter(h -> now().compareTo(h.until()) < 0).isPresent(), uids(duty.group(), epoch, true),
                 uids(duty.group(), epoch, false), own.given(now()).map(Member::node).orElse(""), own.sealed(),
                 holder.map(h -> h.reaches(now())).orElse(null));

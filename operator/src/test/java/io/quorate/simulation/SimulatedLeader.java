@@ -1,11 +1,11 @@
 package io.quorate.simulation;
 
-import io.quorate.agents.AgentBook;
-import io.quorate.agents.AgentDesk;
+import io.quorate.agents.AgentRegistry;
+import io.quorate.agents.AgentSyncHandler;
 import io.quorate.core.spec.Declaration;
 
 /** What agents and groups have to do with each other in one operator. */
-record SimulatedLeader(World world, AgentBook book, Wakes wakes) implements AgentDesk.Leader {
+record SimulatedLeader(World world, AgentRegistry book, Wakes wakes) implements AgentSyncHandler.Leader {
 
     @Override
     public boolean gone(String name, String uid) {

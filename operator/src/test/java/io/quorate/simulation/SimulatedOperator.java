@@ -1,22 +1,22 @@
 package io.quorate.simulation;
 
-import io.quorate.GroupLooks;
-import io.quorate.NodeFenceReconciler;
 import io.quorate.act.Actor;
 import io.quorate.act.FenceActor;
-import io.quorate.agents.AgentBook;
-import io.quorate.agents.AgentDesk;
+import io.quorate.agents.AgentRegistry;
+import io.quorate.agents.AgentSyncHandler;
 import io.quorate.core.report.Report;
 import io.quorate.core.state.Agents;
 import io.quorate.core.state.Recorded;
 import io.quorate.core.step.Step;
-import io.quorate.observe.BrakeReading;
-import io.quorate.observe.FenceReading;
-import io.quorate.observe.Heartbeats;
 import io.quorate.observe.Observation;
 import io.quorate.observe.Observer;
+import io.quorate.observe.heartbeat.Heartbeats;
+import io.quorate.observe.node.BrakeReading;
+import io.quorate.observe.node.FenceReading;
 import io.quorate.port.ApiException;
-import io.quorate.port.AskedOnce;
+import io.quorate.port.cache.CachingApi;
+import io.quorate.reconcile.GroupEvaluator;
+import io.quorate.reconcile.NodeFenceReconciler;
 import io.quorate.record.GroupRecords;
 import io.quorate.record.NodeRecords;
 import io.quorate.report.Events;
@@ -71,11 +71,11 @@ final class SimulatedOperator {
     boolean killed;
     private final World world;
     private final Connection connection;
-    private final GroupLooks looks;
+    private final GroupEvaluator looks;
     private final Actor actor;
     private final Reporter reporter;
     private final NodeFenceReconciler fences;
-    private final Optional<AgentBook> book;
+    private final Optional<AgentRegistry> book;
     private final Set<String> busyFences = new HashSet<>();
     private final Map<String, Work> work = new HashMap<>();
 
@@ -88,7 +88,7 @@ final class SimulatedOperator {
         connection = new Connection(world.server, fate);
         book = world.agents.book(() -> Duration.ofNanos(clock.nanoTime()));
         var agents = book.<Agents>map(b -> new Hearsay(world.agents, b)).orElse(Agents.NONE);
-        var api = new AskedOnce(connection, () -> wakes.watches, clock::nanoTime);
+        var api = new CachingApi(connection, () -> wakes.watches, clock::nanoTime);
         wakes.watches.api = api;
         var groupRecords = new GroupRecords(api, clock);
         var nodeRecords = new NodeRecords(api, World.SYSTEM);
@@ -98,7 +98,7 @@ final class SimulatedOperator {
         actor = new Actor(api, groupRecords, nodeRecords, World.SYSTEM, clock, agents);
         var events = new Events(connection, clock);
         reporter = new Reporter(api, clock, events);
-        looks = new GroupLooks(api, observer, reporter, clock::nanoTime, heartbeats::sighted,
+        looks = new GroupEvaluator(api, observer, reporter, clock::nanoTime, heartbeats::sighted,
                 new Semaphore(Integer.MAX_VALUE));
         fences = new NodeFenceReconciler(connection, new FenceReading(connection, clock, heartbeats, DOWN_AFTER,
                 new BrakeReading(100, List::of)),
@@ -107,7 +107,7 @@ final class SimulatedOperator {
     }
 
     /** What tells agents of groups. */
-    AgentDesk.Leader agents() {
+    AgentSyncHandler.Leader agents() {
         return new SimulatedLeader(world, book.orElseThrow(), wakes);
     }
 

@@ -9,9 +9,9 @@ import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
-import io.quorate.port.AskedOnce;
-import io.quorate.port.PodTemplates;
-import io.quorate.port.Watched;
+import io.quorate.port.InformerCache;
+import io.quorate.port.cache.CachingApi;
+import io.quorate.port.objects.PodTemplates;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * What an operator hears of by itself, each kind at its own time. Each watch may fall silent without an error, and is made anew
  * after a while, as {@code Connection} does: until then what happens is not told, and then only what has come of it.
  */
-final class Watches implements Watched {
+final class Watches implements InformerCache {
 
     /** What is listened to. */
     enum Kind {
@@ -47,7 +47,7 @@ final class Watches implements Watched {
 
     private final World world;
     /** Is told of node records. */
-    AskedOnce api;
+    CachingApi api;
     private final Map<Kind, Long> silentUntil = new EnumMap<>(Kind.class);
     /** As last told. */
     final Objects told = new Objects();

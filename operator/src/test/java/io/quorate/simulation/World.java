@@ -2,8 +2,8 @@ package io.quorate.simulation;
 
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.quorate.observe.Heartbeats;
-import io.quorate.observe.Nodes;
+import io.quorate.observe.heartbeat.Heartbeats;
+import io.quorate.observe.node.Nodes;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;

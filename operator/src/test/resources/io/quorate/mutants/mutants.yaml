@@ -28,10 +28,10 @@
 - {rule: an instance is rightful only on the claimed node, file: core/record/GroupRecord.java, find: "&& c.node().equals(instance.node())", replace: ""}
 - {rule: a finalizer that is missing is put back before the gate opens, file: core/rules/Starting.java, find: "if (!pod.get().heldNow())", replace: "if (false)"}
 - {rule: a pod never admitted is recorded before it is let go, file: core/proof/Settlement.java, find: "&& neverBound(pod)) {", replace: "&& false) {"}
-- {rule: a stop is overdue by the operator's clock, file: observe/PodReading.java, find: ".map(t -> now.plusSeconds(", replace: ".map(t -> Instant.parse(t).plusSeconds("}
-- {rule: a deletion is timed from when it was first seen, file: observe/PodTimes.java, find: "new Time(Math.min(f.at(), read.at()), f.seen())", replace: "read"}
-- {rule: while nobody could tell of a stop none is overdue, file: observe/PodTimes.java, find: ".filter(t -> t.seen() >= heartbeats.heardSince(pod.node().orElse(\"\")))", replace: ""}
-- {rule: a node that is back has time to stop what was deleted while it was away, file: observe/PodTimes.java, find: "heartbeats.heardSince(pod.node().orElse(\"\"))", replace: "heartbeats.heardSince(\"\")"}
+- {rule: a stop is overdue by the operator's clock, file: observe/workload/PodReading.java, find: ".map(t -> now.plusSeconds(", replace: ".map(t -> Instant.parse(t).plusSeconds("}
+- {rule: a deletion is timed from when it was first seen, file: observe/workload/PodTimes.java, find: "new Time(Math.min(f.at(), read.at()), f.seen())", replace: "read"}
+- {rule: while nobody could tell of a stop none is overdue, file: observe/workload/PodTimes.java, find: ".filter(t -> t.seen() >= heartbeats.heardSince(pod.node().orElse(\"\")))", replace: ""}
+- {rule: a node that is back has time to stop what was deleted while it was away, file: observe/workload/PodTimes.java, find: "heartbeats.heardSince(pod.node().orElse(\"\"))", replace: "heartbeats.heardSince(\"\")"}
 - {rule: a machine that is given a provider's id is the same, file: core/record/Machine.java, find: "added || providerId", replace: "providerId"}
 - {rule: a boot is no failure of the application, file: core/proof/Settlement.java, find: ".map(p -> p.containers().size()).orElse(0)", replace: ".map(p -> 0).orElse(0)"}
 - {rule: what is about to start is suspended no more, file: act/Actor.java, find: ".filter(c -> !\"Suspended\".equals(c.getType()))", replace: ""}
@@ -42,7 +42,7 @@
 - {rule: a lost record is made anew with the owners that were in force, file: observe/Observer.java, find: "new Recorded.Absent(owners(group))", replace: "recorded"}
 - {rule: the pod that a workload has in another group is waited for, file: observe/Observer.java, find: "? elsewhere(valid, resource, others)", replace: "? Optional.<String>empty()"}
 - {rule: a node that has renewed its Lease since is not off by a person's word, file: core/fence/FencePlanner.java, find: "if (word.outlived() &&", replace: "if (false &&"}
-- {rule: a person's word is void from the next renewal on, file: observe/Fences.java, find: "&& outlived(fence, heartbeats)", replace: "&& false"}
+- {rule: a person's word is void from the next renewal on, file: observe/node/Fences.java, find: "&& outlived(fence, heartbeats)", replace: "&& false"}
 - {rule: a node that flaps comes last, file: core/owners/Succession.java, find: ".thenComparingInt(n -> FlappingBackoff.of(state, n, \"\").isPresent() ? 1 : 0)", replace: ""}
 - {rule: a node is avoided longer with each loss, file: core/owners/FlappingBackoff.java, find: "FIRST.multipliedBy(1L << losses.size() - OFTEN)", replace: "FIRST"}
 - {rule: a node is tried later with each failure there, file: core/owners/FailureBackoff.java, find: "FIRST.multipliedBy(1L << left.size() - 1)", replace: "FIRST"}
@@ -139,12 +139,12 @@
 - {rule: a fenced boot that is heard of runs though it is not Ready, file: core/proof/Settlement.java, find: "node.heartbeat().heardWithin(s.state().downAfter())", replace: "s.online(node.name())"}
 - {rule: a kubelet that renews seldom is not taken for dead between two renewals, file: core/owners/Situation.java, find: "|| n.heartbeat().slow() && n.heartbeat().heardWithin(state.downAfter())", replace: ""}
 - {rule: a kubelet that renews seldom is taken for dead in the end, file: core/owners/Situation.java, find: "n.heartbeat().renewedWithin(since)", replace: "n.heartbeat().heardWithin(since)"}
-- {rule: a method has told no lie of a kubelet that renews seldom, file: observe/FenceReading.java, find: "downAfter.plus(heartbeats.of(spec.node()).slack())", replace: "downAfter"}
+- {rule: a method has told no lie of a kubelet that renews seldom, file: observe/node/FenceReading.java, find: "downAfter.plus(heartbeats.of(spec.node()).slack())", replace: "downAfter"}
 - {rule: whoever has deleted a pod its volumes are taken away, file: act/Actor.java, find: "if (s.pod().forced()) {", replace: "if (false) {"}
 - {rule: a Job that finds no place moves no database, file: core/rules/WorkloadFailure.java, find: "instanceof Workload.Valid(String kind, String _) && kind.equals(Workload.JOB)", replace: "== null"}
 - {rule: a Job that is all there is moves its group, file: core/rules/WorkloadFailure.java, find: "&& Lists.any(s.record().unsettled(), i -> !i.resource().equals(resource) && s.record().rightful(i))", replace: ""}
-- {rule: a Job that was never there has not finished, file: observe/ObjectReading.java, find: "job.equals(finished)", replace: "finished.isPresent()"}
-- {rule: a Job has not finished for being gone, file: observe/IdleReading.java, find: "if (finished) {", replace: "if (true) {"}
+- {rule: a Job that was never there has not finished, file: observe/workload/ObjectReading.java, find: "job.equals(finished)", replace: "finished.isPresent()"}
+- {rule: a Job has not finished for being gone, file: observe/workload/IdleReading.java, find: "if (finished) {", replace: "if (true) {"}
 - {rule: a Job whose pod has failed has not finished, file: core/rules/FinishedJobs.java, find: "p.phase() == ObservedPod.Phase.SUCCEEDED", replace: "p.terminal()"}
 - {rule: a group whose parts all wait for objects could not start elsewhere, file: core/rules/StartBlockers.java, find: "if (first.isEmpty()) {", replace: "if (false) {"}
 - {rule: an instance is where its pod is bound, file: core/proof/Settlement.java, find: "settle(s, located(s, i))", replace: "settle(s, i)"}
@@ -165,7 +165,7 @@
 - {rule: a lost record never lowers the epoch, file: core/rules/Rebuild.java, find: "var epoch = Math.max(before.epoch(), s.floor());", replace: "var epoch = before.epoch();"}
 - {rule: the floor looks at the status, file: core/owners/Situation.java, find: "Math.max(state.shownEpoch(), ", replace: "Math.max(0, "}
 - {rule: the floor looks at what the nodes have voted for, file: core/owners/Situation.java, find: "state.surroundings().testimony().epoch()", replace: "0L"}
-- {rule: who waits for votes that another node has does not do without, file: agents/AgentBook.java, find: "w.free() || w.vote().equals(node)", replace: "true"}
+- {rule: who waits for votes that another node has does not do without, file: agents/AgentRegistry.java, find: "w.free() || w.vote().equals(node)", replace: "true"}
 - {rule: the floor looks at the pods, file: core/owners/Situation.java, find: "floor = Math.max(floor, pod.epoch().orElse(0));", replace: ""}
 - {rule: the floor looks at the allocations, file: core/owners/Situation.java, find: "floor = Math.max(floor, allotted.map(a -> a.epoch() - ahead).orElse(0L));", replace: ""}
 - {rule: what passed the gate goes into a rebuilt record, file: core/rules/Rebuild.java, find: "for (var pod : s.unknowns()) {", replace: "for (var pod : List.<io.quorate.core.state.ObservedPod>of()) {"}
@@ -190,7 +190,7 @@
 - {rule: a silence that may end at once moves nothing, file: core/rules/WorkloadFailure.java, find: ".filter(n -> !n.silent(s.state().downAfter()))", replace: ""}
 - {rule: what a fence may yet strike comes last, file: core/owners/Succession.java, find: ".thenComparingInt(n -> state.node(n).struck().isPresent() ? 1 : 0)", replace: ""}
 - {rule: nothing goes back to where a fence may yet strike, file: core/rules/Failback.java, find: "if (struck.isPresent()) {", replace: "if (false) {"}
-- {rule: a person who is asked is waited for, file: observe/Fences.java, find: "return asked ?", replace: "return false ?"}
+- {rule: a person who is asked is waited for, file: observe/node/Fences.java, find: "return asked ?", replace: "return false ?"}
 - {rule: a list that is not taken over is put right before the group can move, file: core/report/StalledCondition.java, find: "Failover.due(s, n).isEmpty()", replace: "!s.lost(n.name())"}
 - {rule: what runs is not stopped for a fence that is not decided, file: core/rules/WorkloadFailure.java, find: ".filter(u -> u.why() != ReleaseReason.Fenced)", replace: ""}
 - {rule: what runs is not stopped while it is unclear what it is, file: core/rules/WorkloadFailure.java, find: ".filter(t -> StartBlockers.undeclared(s).isEmpty())", replace: ""}
@@ -223,30 +223,30 @@
 - {rule: a paused group keeps no room for a claim that it will not make, file: core/Planner.java, find: "NodeUpkeep.withdrawals(s), () -> NodeUpkeep.givenUp(s)", replace: "NodeUpkeep.withdrawals(s)"}
 - {rule: a paused group is not touched, file: core/Planner.java, find: "if (s.declared().run() == Declaration.Run.PAUSED)", replace: "if (false)"}
 # Observe: what is seen
-- {rule: silence is confirmed by a read, file: observe/Heartbeats.java, find: "Math.max(0, beat.readAt() - Math.max(sightedSince, beat.seenAt()))", replace: "nanoTime.getAsLong() - Math.max(sightedSince, beat.seenAt())"}
-- {rule: an answer is as old as its question, file: observe/Heartbeats.java, find: "Math.max(before.readAt(), askedAt)", replace: now}
-- {rule: an answer that another has overtaken says nothing, file: observe/Heartbeats.java, find: "askedAt <= before.takenAt() && version < before.version()", replace: "false"}
-- {rule: after blindness nothing is known of any node, file: observe/Heartbeats.java, find: "if (now - contact > GAP.toNanos())", replace: "if (false)"}
-- {rule: after blindness nodes take their time to say that they are ready, file: observe/Heartbeats.java, find: "Math.max(allBackSince(), notReadySince", replace: "Math.max(sightedSince, notReadySince"}
-- {rule: a scheduler that was cut off refuses what it does not know, file: observe/PodTimes.java, find: "p.node().isPresent() ? first.at() : Math.max(first.at(), heartbeats.allBackSince())", replace: "first.at()"}
-- {rule: after blindness nodes take their time to come back, file: observe/Heartbeats.java, find: "silence.minus(delay).minus(slack)", replace: "silence.minus(slack)"}
+- {rule: silence is confirmed by a read, file: observe/heartbeat/Heartbeats.java, find: "Math.max(0, beat.readAt() - Math.max(sightedSince, beat.seenAt()))", replace: "nanoTime.getAsLong() - Math.max(sightedSince, beat.seenAt())"}
+- {rule: an answer is as old as its question, file: observe/heartbeat/Heartbeats.java, find: "Math.max(before.readAt(), askedAt)", replace: "now"}
+- {rule: an answer that another has overtaken says nothing, file: observe/heartbeat/Heartbeats.java, find: "askedAt <= before.takenAt() && version < before.version()", replace: "false"}
+- {rule: after blindness nothing is known of any node, file: observe/heartbeat/Heartbeats.java, find: "if (now - contact > GAP.toNanos())", replace: "if (false)"}
+- {rule: after blindness nodes take their time to say that they are ready, file: observe/heartbeat/Heartbeats.java, find: "Math.max(allBackSince(), notReadySince", replace: "Math.max(sightedSince, notReadySince"}
+- {rule: a scheduler that was cut off refuses what it does not know, file: observe/workload/PodTimes.java, find: "p.node().isPresent() ? first.at() : Math.max(first.at(), heartbeats.allBackSince())", replace: "first.at()"}
+- {rule: after blindness nodes take their time to come back, file: observe/heartbeat/Heartbeats.java, find: "silence.minus(delay).minus(slack)", replace: "silence.minus(slack)"}
 - {rule: an instance that is not ready any more is left for as long as the group says, file: core/rules/Unready.java, find: "d -> !d.isAfter(s.state().now())", replace: "d -> true"}
 - {rule: what runs on a silent node is not called unready, file: core/rules/Unready.java, find: "&& s.state().node(instance.node()).heartbeat().heardWithin(s.state().downAfter())", replace: ""}
-- {rule: a node that renews less often is not lost between two renewals, file: observe/Heartbeats.java, find: "return more <= 0 ? Duration.ZERO :", replace: "return true ? Duration.ZERO :"}
-- {rule: a node that renews less often than its Lease says is not lost between two renewals, file: observe/Pace.java, find: "&& d.compareTo(MOST) <= 0", replace: "&& false"}
-- {rule: as long as an operator knows few renewals of a node it does not believe that one is late, file: observe/Heartbeats.java, find: "possible.compareTo(slack) > 0", replace: "false"}
-- {rule: renewals that nobody could see give no more time, file: observe/Heartbeats.java, find: "? beat.pace().unseen()", replace: "? beat.pace()"}
-- {rule: a late renewal gives no more time, file: observe/Pace.java, find: ".sorted()", replace: ".sorted(java.util.Comparator.reverseOrder())"}
-- {rule: a kubelet that starts anew renews no more often for that, file: observe/Pace.java, find: ".skip(apart.size() - ENOUGH)", replace: ""}
-- {rule: renewals that only a look finds give no more time, file: observe/Heartbeats.java, find: ".read(written(lease))", replace: ".told(written(lease))"}
-- {rule: a Lease seen for the first time proves nothing, file: observe/Heartbeats.java, find: "!renewed.isEmpty() && isNew(version, now)", replace: "!renewed.isEmpty() && (before == null || isNew(version, now))"}
-- {rule: a renewal that may be old proves nothing, file: observe/Heartbeats.java, find: "m.revision() < version && now", replace: "now"}
-- {rule: a watch that is behind tells nothing, file: observe/Heartbeats.java, find: "|| version(lease) < before.version()", replace: ""}
-- {rule: a renewal seen again is not a new one, file: observe/Heartbeats.java, find: "if (before != null && before.renewed().equals(renewed)) {", replace: "if (false) {"}
-- {rule: who comes back last is not lost for that, file: observe/Heartbeats.java, find: "beat.seenAt() - together < 0", replace: "together == nanoTime.getAsLong()"}
-- {rule: nodes that are gone are not among the silent, file: observe/Heartbeats.java, find: "beats.keySet().stream().filter(n -> !beats.get(n).missing()).toList()", replace: "java.util.List.copyOf(beats.keySet())"}
-- {rule: who is late is silent with the others, file: observe/Heartbeats.java, find: "due.compareTo(down) > 0 ? down : due", replace: "down"}
-- {rule: a renewal under the taint is remembered, file: observe/Heartbeats.java, find: "return !last.isEmpty() && !last.equals(renewal);", replace: "return false;"}
+- {rule: a node that renews less often is not lost between two renewals, file: observe/heartbeat/Heartbeats.java, find: "return more <= 0 ? Duration.ZERO :", replace: "return true ? Duration.ZERO :"}
+- {rule: a node that renews less often than its Lease says is not lost between two renewals, file: observe/heartbeat/RenewIntervalEstimator.java, find: "&& d.compareTo(MOST) <= 0", replace: "&& false"}
+- {rule: as long as an operator knows few renewals of a node it does not believe that one is late, file: observe/heartbeat/Heartbeats.java, find: "possible.compareTo(slack) > 0", replace: "false"}
+- {rule: renewals that nobody could see give no more time, file: observe/heartbeat/Heartbeats.java, find: "? beat.pace().unseen()", replace: "? beat.pace()"}
+- {rule: a late renewal gives no more time, file: observe/heartbeat/RenewIntervalEstimator.java, find: ".sorted()", replace: ".sorted(java.util.Comparator.reverseOrder())"}
+- {rule: a kubelet that starts anew renews no more often for that, file: observe/heartbeat/RenewIntervalEstimator.java, find: ".skip(apart.size() - ENOUGH)", replace: ""}
+- {rule: renewals that only a look finds give no more time, file: observe/heartbeat/Heartbeats.java, find: ".read(written(lease))", replace: ".told(written(lease))"}
+- {rule: a Lease seen for the first time proves nothing, file: observe/heartbeat/Heartbeats.java, find: "!renewed.isEmpty() && isNew(version, now)", replace: "!renewed.isEmpty() && (before == null || isNew(version, now))"}
+- {rule: a renewal that may be old proves nothing, file: observe/heartbeat/Heartbeats.java, find: "m.revision() < version && now", replace: "now"}
+- {rule: a watch that is behind tells nothing, file: observe/heartbeat/Heartbeats.java, find: "|| version(lease) < before.version()", replace: ""}
+- {rule: a renewal seen again is not a new one, file: observe/heartbeat/Heartbeats.java, find: "if (before != null && before.renewed().equals(renewed)) {", replace: "if (false) {"}
+- {rule: who comes back last is not lost for that, file: observe/heartbeat/Heartbeats.java, find: "beat.seenAt() - together < 0", replace: "together == nanoTime.getAsLong()"}
+- {rule: nodes that are gone are not among the silent, file: observe/heartbeat/Heartbeats.java, find: "beats.keySet().stream().filter(n -> !beats.get(n).missing()).toList()", replace: "java.util.List.copyOf(beats.keySet())"}
+- {rule: who is late is silent with the others, file: observe/heartbeat/Heartbeats.java, find: "due.compareTo(down) > 0 ? down : due", replace: "down"}
+- {rule: a renewal under the taint is remembered, file: observe/heartbeat/Heartbeats.java, find: "return !last.isEmpty() && !last.equals(renewal);", replace: "return false;"}
 # Act: exactly as meant, or not at all
 - {rule: a group record is compared and set, file: record/GroupRecords.java, find: ".withResourceVersion(version.orElse(null))", replace: ""}
 - {rule: a record that somebody else wrote is none, file: record/GroupRecords.java, find: "UnreadableRecord.expectOwn(map, \"group\");", replace: ""}
@@ -267,7 +267,7 @@
 - {rule: a boot that is heard of refutes the deletion of its Node, file: core/proof/Settlement.java, find: ", Evidence.Kind.NodeDeleted);", replace: ");"}
 - {rule: what may still run and is in no record holds the deletion, file: core/Planner.java, find: "() -> GroupDeletion.doubtful(s),", replace: ""}
 - {rule: a machine whose node is only just gone is not fenced, file: core/proof/Fencing.java, find: "return settledDown(s, node) &&", replace: "return"}
-- {rule: labels of a node that is gone select no method, file: observe/Fences.java, find: "return selector == null;", replace: "return true;"}
+- {rule: labels of a node that is gone select no method, file: observe/node/Fences.java, find: "return selector == null;", replace: "return true;"}
 - {rule: evidence stands against no pod that was never deleted, file: core/proof/Settlement.java, find: "revived(s).withInstances(i -> i.settled()", replace: "s.record().withInstances(i -> i.settled()"}
 - {rule: what was let through is not told of as found, file: core/owners/Situation.java, find: "i -> !i.ungated() || i.settled() || pod.epoch().isEmpty()", replace: "i -> true"}
 - {rule: an epoch that was rewritten on a pod is put back, file: core/rules/Starting.java, find: "pod.get().epoch().equals(OptionalLong.of(claim.get().epoch()))", replace: "pod.get().epoch().isPresent()"}
@@ -313,11 +313,11 @@
 # The course of a fence
 - {rule: a person's word counts for nothing while the boot is heard of, file: core/fence/FencePlanner.java, find: "if (c.node() != Presence.HEARD) {", replace: "if (true) {"}
 - {rule: what was refuted once is not believed again in that boot, file: core/fence/FencePlanner.java, find: "if (c.refuted().isPresent() && c.node() != Presence.ANEW) {", replace: "if (false) {"}
-- {rule: a request that was refuted serves nobody, file: observe/FenceReading.java, find: ".filter(f -> refuted(f).isEmpty())", replace: ""}
+- {rule: a request that was refuted serves nobody, file: observe/node/FenceReading.java, find: ".filter(f -> refuted(f).isEmpty())", replace: ""}
 - {rule: a success counts for nothing while the boot is heard of, file: core/fence/FencePlanner.java, find: "return c.node() == Presence.HEARD && late(c, attempt.lasting())", replace: "return false"}
 - {rule: a success under a name that another machine has by now proves nothing, file: core/fence/FencePlanner.java, find: "c.node() == Presence.REPLACED && c.answer().kind() == Answer.Kind.SUCCEEDED", replace: "false"}
-- {rule: a method known to be broken fences nobody, file: observe/Fences.java, find: "broken(m) ? Fencer.BROKEN : m.getSpec()", replace: "m.getSpec()"}
-- {rule: a verdict speaks of the method that it has seen, file: observe/Fences.java, find: ".filter(s -> Objects.equals(s.observedGeneration(), method.getMetadata().getGeneration()))", replace: ""}
+- {rule: a method known to be broken fences nobody, file: observe/node/Fences.java, find: "broken(m) ? Fencer.BROKEN : m.getSpec()", replace: "m.getSpec()"}
+- {rule: a verdict speaks of the method that it has seen, file: observe/node/Fences.java, find: ".filter(s -> Objects.equals(s.observedGeneration(), method.getMetadata().getGeneration()))", replace: ""}
 - {rule: who waits for a person is not ready to fail over, file: core/report/ReadyToFailOver.java, find: "node.fencer() == ObservedNode.Fencer.METHOD", replace: "node.fenceable()"}
 - {rule: a node is fenced by one at a time, file: core/fence/FencePlanner.java, find: "if (c.other().isPresent()) {", replace: "if (false) {"}
 - {rule: where many nodes are lost the brake holds, file: core/fence/FencePlanner.java, find: "if (c.brake().isPresent()) {", replace: "if (false) {"}
@@ -331,16 +331,16 @@
 - {rule: a method that the API server does not let begin has not been begun, file: act/FenceActor.java, find: "return new Answer(Answer.Kind.NONE, e.getMessage());", replace: "throw e;"}
 - {rule: an attempt is not begun when it would be over, file: core/fence/FencePlanner.java, find: "&& attempt.lasting().compareTo(c.timeout(attempt)) < 0", replace: ""}
 - {rule: an attempt is not begun once the node is back, file: core/fence/FencePlanner.java, find: "(c.node() == Presence.SILENT || c.node() == Presence.HEARD && c.urgent())", replace: "true"}
-- {rule: what no group waits for is not fenced, file: NodeFenceReconciler.java, find: ".anyMatch(t -> !t.plus(LATELY).isBefore(now));", replace: ".anyMatch(t -> true);"}
-- {rule: a group that has its proof waits no more, file: NodeFenceReconciler.java, find: "? NOBODY : group", replace: "? NOBODY : NOBODY"}
+- {rule: what no group waits for is not fenced, file: reconcile/NodeFenceReconciler.java, find: ".anyMatch(t -> !t.plus(LATELY).isBefore(now));", replace: ".anyMatch(t -> true);"}
+- {rule: a group that has its proof waits no more, file: reconcile/NodeFenceReconciler.java, find: "? NOBODY : group", replace: "? NOBODY : NOBODY"}
 - {rule: no attempt is made that nobody waits for, file: core/fence/FencePlanner.java, find: "if (!c.awaited()) {", replace: "if (false) {"}
 - {rule: nothing is fenced while its silence may be our own, file: core/fence/FencePlanner.java, find: "if (c.node() == Presence.UNPROVEN) {", replace: "if (false) {"}
 - {rule: a method is tried no oftener than it says, file: core/fence/FencePlanner.java, find: "if (tried.size() < method.attempts()) {", replace: "if (true) {"}
 - {rule: no attempt has the number of another, file: core/fence/FencePlanner.java, find: "var number = 1 + tried.stream().mapToInt(Attempt::number).max().orElse(0);", replace: "var number = 1 + tried.size();"}
 - {rule: a group waits for the fence of the boot that is there, file: core/report/Report.java, find: ".filter(n -> n.machine().bootId().equals(f.machine().bootId()))", replace: ""}
-- {rule: an attempt serves what was asked for before it began, file: observe/FenceReading.java, find: "&& a.serves().contains(fence.getMetadata().getUid()))", replace: ")"}
-- {rule: an attempt on another boot serves nobody, file: observe/FenceReading.java, find: "return beside.stream().filter(f -> sameBoot(f, fence)).filter(", replace: "return beside.stream().filter("}
-- {rule: of requests for one boot the oldest begins, file: observe/FenceReading.java, find: "return Stream.concat(running, first)", replace: "return running"}
+- {rule: an attempt serves what was asked for before it began, file: observe/node/FenceReading.java, find: "&& a.serves().contains(fence.getMetadata().getUid()))", replace: ")"}
+- {rule: an attempt on another boot serves nobody, file: observe/node/FenceReading.java, find: "return beside.stream().filter(f -> sameBoot(f, fence)).filter(", replace: "return beside.stream().filter("}
+- {rule: of requests for one boot the oldest begins, file: observe/node/FenceReading.java, find: "return Stream.concat(running, first)", replace: "return running"}
 - {rule: fences that have begun count for the brake, file: core/fence/FenceRateLimit.java, find: "recent.size() + Math.max(", replace: "Math.max("}
 - {rule: the most important fences begin first, file: core/fence/FenceRateLimit.java, find: "recent.size() + Math.max(0, order.indexOf(node))", replace: "recent.size()"}
 - {rule: a fence that has begun is not held back, file: core/fence/FenceRateLimit.java, find: "recent.contains(node) ?", replace: "false ?"}
@@ -348,9 +348,9 @@
 - {rule: what was written is not begun against the brake, file: core/fence/FencePlanner.java, find: "&& c.brake().isEmpty() &&", replace: "&&"}
 - {rule: the time of a refused attempt runs on while others come first, file: core/fence/FencePlanner.java, find: "attempt.refused() && calledFor(c, attempt) ?", replace: "false ?"}
 - {rule: who was refused comes last, file: core/fence/FenceRateLimit.java, find: "Comparator.comparing(Waiting::refused)", replace: "Comparator.comparing((Waiting w) -> false)"}
-- {rule: a refused attempt begins when it is let through, file: observe/Attempts.java, find: ".filter(t -> !never)", replace: ".filter(t -> false)"}
-- {rule: where every method is refused a person is asked, file: observe/Fences.java, find: "refused(succeeded) ? ObservedFence.State.FAILED : ObservedFence.State.RUNNING", replace: "ObservedFence.State.RUNNING"}
-- {rule: a node that is back is not fenced after a start either, file: NodeFenceReconciler.java, find: "&& !FencePlanner.back(seen)", replace: ""}
+- {rule: a refused attempt begins when it is let through, file: observe/node/Attempts.java, find: ".filter(t -> !never)", replace: ".filter(t -> false)"}
+- {rule: where every method is refused a person is asked, file: observe/node/Fences.java, find: "refused(succeeded) ? ObservedFence.State.FAILED : ObservedFence.State.RUNNING", replace: "ObservedFence.State.RUNNING"}
+- {rule: a node that is back is not fenced after a start either, file: reconcile/NodeFenceReconciler.java, find: "&& !FencePlanner.back(seen)", replace: ""}
 - {rule: a remediation that has not begun is taken back, file: act/Remediation.java, find: "own ? Answer.Kind.WAITING : Answer.Kind.RUNNING", replace: "Answer.Kind.RUNNING"}
 - {rule: only the success of a method declares a node out of service, file: core/fence/FenceTaint.java, find: "|| verdict.filter(Verdict.MethodSucceeded::equals).isEmpty()", replace: ""}
 - {rule: only a silent node is declared out of service, file: core/fence/FenceTaint.java, find: "case UNPROVEN, HEARD -> WAIT;", replace: "case UNPROVEN, HEARD -> SET;"}
@@ -374,15 +374,15 @@
 - {rule: who is lost does not vote, file: core/owners/Quorum.java, find: "!n.equals(lost) && state.standing(n).votes()", replace: "state.standing(n).votes()"}
 - {rule: who may be lost already is no margin, file: core/owners/Quorum.java, find: "!n.equals(lost) && state.standing(n).votes()", replace: "!n.equals(lost)"}
 # Observe: pods, order, gate, room
-- {rule: a phase counts where a kubelet stands behind it, file: observe/PodReading.java, find: "var byKubelet = status.stream().filter(m -> byKubelet(pod, m, kubelets)).toList();", replace: "var byKubelet = status;"}
-- {rule: a phase that the garbage collector wrote under the kubelets' name does not count, file: observe/PodReading.java, find: "\"PodFailed\".equals(c.getReason())", replace: "true"}
-- {rule: a kubelet that wrote before others did not confirm their phase, file: observe/PodReading.java, find: "anyMatch(t -> others.stream().allMatch(o -> t.compareTo(o) > 0))", replace: "findAny().isPresent()"}
-- {rule: only what was written to the status is the kubelet's word on it, file: port/StatusWriters.java, find: ".filter(m -> \"status\".equals(m.getSubresource()))", replace: ""}
-- {rule: ephemeral containers run too, file: observe/PodReading.java, find: "spec.getEphemeralContainers().forEach(c -> names.add(c.getName()));", replace: ""}
-- {rule: a container that ran before has begun, file: observe/PodReading.java, find: "|| last != null && (last.getTerminated() != null || last.getRunning() != null)", replace: ""}
-- {rule: the epoch of another group does not count, file: observe/PodReading.java, find: "of.filter(groupUid::equals).isPresent()", replace: "of.isPresent()"}
-- {rule: who is held under a lost record is not held now, file: observe/PodReading.java, find: "&& under.equals(recordUid)", replace: ""}
-- {rule: a pod past its gate is never stale, file: observe/PodReading.java, find: "gate && stale, PodRequests", replace: "stale, PodRequests"}
+- {rule: a phase counts where a kubelet stands behind it, file: observe/workload/PodReading.java, find: "var byKubelet = status.stream().filter(m -> byKubelet(pod, m, kubelets)).toList();", replace: "var byKubelet = status;"}
+- {rule: a phase that the garbage collector wrote under the kubelets' name does not count, file: observe/workload/PodReading.java, find: "\"PodFailed\".equals(c.getReason())", replace: "true"}
+- {rule: a kubelet that wrote before others did not confirm their phase, file: observe/workload/PodReading.java, find: "anyMatch(t -> others.stream().allMatch(o -> t.compareTo(o) > 0))", replace: "findAny().isPresent()"}
+- {rule: only what was written to the status is the kubelet's word on it, file: port/objects/StatusWriters.java, find: ".filter(m -> \"status\".equals(m.getSubresource()))", replace: ""}
+- {rule: ephemeral containers run too, file: observe/workload/PodReading.java, find: "spec.getEphemeralContainers().forEach(c -> names.add(c.getName()));", replace: ""}
+- {rule: a container that ran before has begun, file: observe/workload/PodReading.java, find: "|| last != null && (last.getTerminated() != null || last.getRunning() != null)", replace: ""}
+- {rule: the epoch of another group does not count, file: observe/workload/PodReading.java, find: "of.filter(groupUid::equals).isPresent()", replace: "of.isPresent()"}
+- {rule: who is held under a lost record is not held now, file: observe/workload/PodReading.java, find: "&& under.equals(recordUid)", replace: ""}
+- {rule: a pod past its gate is never stale, file: observe/workload/PodReading.java, find: "gate && stale, PodRequests", replace: "stale, PodRequests"}
 - {rule: a deletion is seen before the boot that it is noted with, file: observe/Observer.java, find: "readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights,", replace: "readable(recorded.value(), seen.unreadable), seen.sights, pods(group, record).stream().map(p -> PodReading.of(p, PodReading.resource(p), declared.uid(), recorded.uid(), kubelets, stale(p, declared, made), began)).toList(),"}
 - {rule: a group made anew does not begin below what its pods show, file: observe/Observer.java, find: "mapToLong(p -> PodReading.epoch(p).orElse(0))", replace: "mapToLong(p -> 0)"}
 - {rule: a Lease is asked for at each look, file: observe/Observer.java, find: "api.nodeLease(name).ifPresentOrElse(l -> heartbeats.read(l, asked), () -> heartbeats.missing(name, asked));", replace: ""}
@@ -390,48 +390,48 @@
 - {rule: nodes of instances are looked at after they left the list, file: observe/Observer.java, find: "record.instances().stream().map(Instance::node).filter(n -> !n.isEmpty()).forEach(nodes::add);", replace: ""}
 - {rule: a node record that cannot be read stops the group, file: observe/Observer.java, find: "return unreadable.isEmpty() ||", replace: "return true ||"}
 - {rule: where new pods are not gated nothing is started, file: observe/Observer.java, find: ".or(() -> gates.missing(namespace))", replace: ""}
-- {rule: a namespace without the gate is asked again, file: observe/GateCheck.java, find: "if (wrong.isEmpty() || question.equals(NEXT)) {", replace: "if (true) {"}
-- {rule: another gate does not hold a pod for Quorate, file: observe/GateCheck.java, find: ".anyMatch(g -> g.getName().equals(Names.GATE))", replace: ".findAny().isPresent()"}
-- {rule: a question that was not understood has no answer, file: observe/GateCheck.java, find: "if (!REFUSALS.contains(e.code()) && !failed(e))", replace: "if (false)"}
-- {rule: what other groups were allotted is not free, file: observe/RoomReading.java, find: "groups.forEach((group, allotted) -> bound.merge(group, allotted, PodRequests::larger));", replace: ""}
-- {rule: the group's own room is not in its way, file: observe/RoomReading.java, find: ".filter(a -> !a.groupUid().equals(declared.uid()))", replace: ""}
-- {rule: what has ended uses no room, file: observe/NodeLoads.java, find: ".filter(p -> ENDED.stream().noneMatch(e -> e.equals(p.getStatus().getPhase())))", replace: ""}
-- {rule: a taint that is not tolerated keeps off, file: observe/Barriers.java, find: ".filter(t -> pod.getSpec().getTolerations().stream().noneMatch(x -> tolerates(x, t)))", replace: ".filter(t -> false)"}
-- {rule: a volume that is elsewhere keeps off, file: observe/Barriers.java, find: ".filter(v -> !selected(v.getValue(), labels))", replace: ".filter(v -> false)"}
-- {rule: the present node's name is no barrier to the next, file: observe/Barriers.java, find: "return term.getMatchExpressions().stream()", replace: "return java.util.stream.Stream.concat(term.getMatchFields().stream(), term.getMatchExpressions().stream())"}
+- {rule: a namespace without the gate is asked again, file: observe/workload/GateCheck.java, find: "if (wrong.isEmpty() || question.equals(NEXT)) {", replace: "if (true) {"}
+- {rule: another gate does not hold a pod for Quorate, file: observe/workload/GateCheck.java, find: ".anyMatch(g -> g.getName().equals(Names.GATE))", replace: ".findAny().isPresent()"}
+- {rule: a question that was not understood has no answer, file: observe/workload/GateCheck.java, find: "if (!REFUSALS.contains(e.code()) && !failed(e))", replace: "if (false)"}
+- {rule: what other groups were allotted is not free, file: observe/capacity/RoomReading.java, find: "groups.forEach((group, allotted) -> bound.merge(group, allotted, PodRequests::larger));", replace: ""}
+- {rule: the group's own room is not in its way, file: observe/capacity/RoomReading.java, find: ".filter(a -> !a.groupUid().equals(declared.uid()))", replace: ""}
+- {rule: what has ended uses no room, file: observe/capacity/NodeLoads.java, find: ".filter(p -> ENDED.stream().noneMatch(e -> e.equals(p.getStatus().getPhase())))", replace: ""}
+- {rule: a taint that is not tolerated keeps off, file: observe/capacity/Barriers.java, find: ".filter(t -> pod.getSpec().getTolerations().stream().noneMatch(x -> tolerates(x, t)))", replace: ".filter(t -> false)"}
+- {rule: a volume that is elsewhere keeps off, file: observe/capacity/Barriers.java, find: ".filter(v -> !selected(v.getValue(), labels))", replace: ".filter(v -> false)"}
+- {rule: the present node's name is no barrier to the next, file: observe/capacity/Barriers.java, find: "return term.getMatchExpressions().stream()", replace: "return java.util.stream.Stream.concat(term.getMatchFields().stream(), term.getMatchExpressions().stream())"}
 # Who is woken
-- {rule: an event on a node concerns the groups that list it, file: Wakeups.java, find: "return groups.byIndex(BY_NODE, node).stream().map(", replace: "return groups.list().map("}
-- {rule: an event on a node concerns who has an instance in doubt there, file: Wakeups.java, find: "return Stream.concat(listed.stream(), doubtful).distinct().toList();", replace: "return listed;"}
-- {rule: a status that says nothing new wakes nobody, file: Wakeups.java, find: "return !facts(next).equals(facts(before));", replace: "return true;"}
-- {rule: a reboot wakes the groups of the node, file: Wakeups.java, find: "ready, boot, Optional", replace: "ready, Optional"}
-- {rule: a taint wakes the groups of the node, file: Wakeups.java, find: ".map(t -> Objects.toString(t.getKey()) + Objects.toString(t.getValue())).toList());", replace: ".map(t -> 0).limit(0).toList());"}
-- {rule: evidence wakes those who wait for it, file: Wakeups.java, find: ".map(this::awaiting)", replace: ".map(_ -> Set.<ResourceID>of())"}
-- {rule: what cannot be read of one object spoils no other, file: port/Unreadable.java, find: "CustomResource.class.isAssignableFrom(type.getBeanClass())", replace: "false"}
-- {rule: a fence whose results cannot be read is not begun again, file: port/Unreadable.java, find: "object.remove(\"spec\");", replace: ""}
+- {rule: an event on a node concerns the groups that list it, file: watch/Wakeups.java, find: "return groups.byIndex(BY_NODE, node).stream().map(", replace: "return groups.list().map("}
+- {rule: an event on a node concerns who has an instance in doubt there, file: watch/Wakeups.java, find: "return Stream.concat(listed.stream(), doubtful).distinct().toList();", replace: "return listed;"}
+- {rule: a status that says nothing new wakes nobody, file: watch/Wakeups.java, find: "return !facts(next).equals(facts(before));", replace: "return true;"}
+- {rule: a reboot wakes the groups of the node, file: watch/Wakeups.java, find: "ready, boot, Optional", replace: "ready, Optional"}
+- {rule: a taint wakes the groups of the node, file: watch/Wakeups.java, find: ".map(t -> Objects.toString(t.getKey()) + Objects.toString(t.getValue())).toList());", replace: ".map(t -> 0).limit(0).toList());"}
+- {rule: evidence wakes those who wait for it, file: watch/Wakeups.java, find: ".map(this::awaiting)", replace: ".map(_ -> Set.<ResourceID>of())"}
+- {rule: what cannot be read of one object spoils no other, file: port/objects/Unreadable.java, find: "CustomResource.class.isAssignableFrom(type.getBeanClass())", replace: "false"}
+- {rule: a fence whose results cannot be read is not begun again, file: port/objects/Unreadable.java, find: "object.remove(\"spec\");", replace: ""}
 - {rule: who does not hear any more begins anew, file: QuorateOperator.java, find: "if (why != null)", replace: "if (false)"}
-- {rule: a remediation object that Quorate made says nothing new, file: AnnouncedReboots.java, find: "annotations.containsKey(Names.NODE_FENCE)", replace: "false"}
-- {rule: a remediation object may have another name than its node, file: AnnouncedReboots.java, find: "annotations.getOrDefault(Names.REMEDIATED_NODE, object.getMetadata().getName())", replace: "object.getMetadata().getName()"}
-- {rule: a group that changes wakes those that name it, file: Wakeups.java, find: "Stream.concat(named(group), naming).distinct()", replace: "named(group)"}
+- {rule: a remediation object that Quorate made says nothing new, file: watch/AnnouncedReboots.java, find: "annotations.containsKey(Names.NODE_FENCE)", replace: "false"}
+- {rule: a remediation object may have another name than its node, file: watch/AnnouncedReboots.java, find: "annotations.getOrDefault(Names.REMEDIATED_NODE, object.getMetadata().getName())", replace: "object.getMetadata().getName()"}
+- {rule: a group that changes wakes those that name it, file: watch/Wakeups.java, find: "Stream.concat(named(group), naming).distinct()", replace: "named(group)"}
 # Carrying a fence out
-- {rule: nothing is done about a fence that is not written, file: NodeFenceReconciler.java, find: "if (!write(fence, plan, seen.attested().map(Word::renewal))) {", replace: "if (!write(fence, plan, seen.attested().map(Word::renewal)) && false) {"}
-- {rule: an attempt has its time from when it was first seen, file: observe/Attempts.java, find: "first.putIfAbsent(sight(", replace: "first.put(sight("}
-- {rule: only its own operator carries a fence out, file: port/LookedAfter.java, find: ".filter(n -> !n.equals(namespace)).isEmpty()", replace: ".filter(n -> false).isEmpty()"}
-- {rule: what was written is begun, file: NodeFenceReconciler.java, find: "return answer.kind() == Answer.Kind.NONE && FencePlanner", replace: "return false && FencePlanner"}
-- {rule: what was decided is looked at until the node is back, file: NodeFenceReconciler.java, find: "return over ? Optional.empty() : Optional.of(UNTIL_BACK);", replace: "return Optional.empty();"}
-- {rule: evidence is kept for a while, file: NodeFenceReconciler.java, find: "if (over && old(fence, plan)) {", replace: "if (over) {"}
-- {rule: a machine that is gone with its Node is not asked after for ever, file: NodeFenceReconciler.java, find: "|| node.isEmpty() && old(fence, plan)", replace: "|| false"}
-- {rule: what a method said falsely is not forgotten, file: NodeFenceReconciler.java, find: "&& !plan.verdict().equals(Optional.of(Verdict.Contradicted));", replace: ";"}
-- {rule: a fence waits until a group has said whether it waits, file: NodeFenceReconciler.java, find: "if (waiting.isEmpty() && !seen.awaited()", replace: "if (false"}
+- {rule: nothing is done about a fence that is not written, file: reconcile/NodeFenceReconciler.java, find: "if (!write(fence, plan, seen.attested().map(Word::renewal))) {", replace: "if (!write(fence, plan, seen.attested().map(Word::renewal)) && false) {"}
+- {rule: an attempt has its time from when it was first seen, file: observe/node/Attempts.java, find: "first.putIfAbsent(sight(", replace: "first.put(sight("}
+- {rule: only its own operator carries a fence out, file: port/objects/OperatorScope.java, find: ".filter(n -> !n.equals(namespace)).isEmpty()", replace: ".filter(n -> false).isEmpty()"}
+- {rule: what was written is begun, file: reconcile/NodeFenceReconciler.java, find: "return answer.kind() == Answer.Kind.NONE && FencePlanner", replace: "return false && FencePlanner"}
+- {rule: what was decided is looked at until the node is back, file: reconcile/NodeFenceReconciler.java, find: "return over ? Optional.empty() : Optional.of(UNTIL_BACK);", replace: "return Optional.empty();"}
+- {rule: evidence is kept for a while, file: reconcile/NodeFenceReconciler.java, find: "if (over && old(fence, plan)) {", replace: "if (over) {"}
+- {rule: a machine that is gone with its Node is not asked after for ever, file: reconcile/NodeFenceReconciler.java, find: "|| node.isEmpty() && old(fence, plan)", replace: "|| false"}
+- {rule: what a method said falsely is not forgotten, file: reconcile/NodeFenceReconciler.java, find: "&& !plan.verdict().equals(Optional.of(Verdict.Contradicted));", replace: ";"}
+- {rule: a fence waits until a group has said whether it waits, file: reconcile/NodeFenceReconciler.java, find: "if (waiting.isEmpty() && !seen.awaited()", replace: "if (false"}
 - {rule: a fence is not given up while a group says that it waits, file: core/report/RequeueAfter.java, find: "return !report.fences().isEmpty() ||", replace: "return"}
 - {rule: what another operator has begun is not begun again, file: act/FenceActor.java, find: "if (e.code() == HttpURLConnection.HTTP_CONFLICT) {", replace: "if (false) {"}
 - {rule: what is refused for good gives way to the next method, file: act/FenceActor.java, find: "if (lasting(e)) {", replace: "if (false) {"}
 - {rule: nor another machine that has its name, file: core/fence/FencePlanner.java, find: "c.over() || !c.awaited()", replace: "!c.awaited()"}
 - {rule: what nobody has begun with does not hit a node that is back, file: core/fence/FencePlanner.java, find: "(back(c) || c.over() || !c.awaited())", replace: "(c.over() || !c.awaited())"}
 - {rule: what nobody has begun with does not hit a node on which nothing is in doubt any more, file: core/fence/FencePlanner.java, find: "(back(c) || c.over() || !c.awaited())", replace: "(back(c) || c.over())"}
-- {rule: a Job that has not begun is taken back, file: NodeFenceReconciler.java, find: "&& !BEGUN.contains(seen.answer().kind())", replace: "&& false"}
+- {rule: a Job that has not begun is taken back, file: reconcile/NodeFenceReconciler.java, find: "&& !BEGUN.contains(seen.answer().kind())", replace: "&& false"}
 - {rule: a Job whose container runs has begun, file: act/FencingJob.java, find: "status.filter(FencingJob::begun).isPresent()", replace: "false"}
-- {rule: a method that has the Node deleted is still asked what came of it, file: NodeFenceReconciler.java, find: "actor.answer(fence, all, attempt, node)", replace: "actor.answer(fence, methods, attempt, node)"}
-- {rule: a fence that was decided is not taken up at a start, file: NodeFenceReconciler.java, find: "waiting.orElse(false)", replace: "waiting.orElse(true)"}
+- {rule: a method that has the Node deleted is still asked what came of it, file: reconcile/NodeFenceReconciler.java, find: "actor.answer(fence, all, attempt, node)", replace: "actor.answer(fence, methods, attempt, node)"}
+- {rule: a fence that was decided is not taken up at a start, file: reconcile/NodeFenceReconciler.java, find: "waiting.orElse(false)", replace: "waiting.orElse(true)"}
 - {rule: a group for which a person is asked says so, file: core/report/StalledCondition.java, find: "&& s.provable(node) && !failed && !asked", replace: "&& s.provable(node) && !failed"}
 - {rule: a node that is another by now is not said to be declared, file: act/FenceActor.java, find: "&& changed(node)) { return false;", replace: "&& changed(node)) { return true;"}
 - {rule: a refused taint that looks like a lost race is told, file: act/FenceActor.java, find: "&& changed(node)) {", replace: ") {"}
@@ -441,28 +441,28 @@
 - {rule: a taint from before a remediation says nothing of it, file: act/Remediation.java, find: "first.serving() && !serving", replace: "!serving"}
 - {rule: who has given a remediation up does not speak by a taint, file: act/Remediation.java, find: "declared && \"True\".equals(status(object, \"Processing\"))", replace: "declared"}
 - {rule: a fencing Job waits for no silent node, file: act/FencingJob.java, find: ": dead.containsAll(bound)", replace: ": false"}
-- {rule: what may yet fence the node is taken back once something else does, file: NodeFenceReconciler.java, find: "over || !plan.hopesFor(a)", replace: "over"}
-- {rule: only an ephemeral container that has ended has stopped, file: observe/PodReading.java, find: "return last.isPresent() && status.getState() != null && status.getState().getRunning() == null", replace: "return last.isPresent()"}
+- {rule: what may yet fence the node is taken back once something else does, file: reconcile/NodeFenceReconciler.java, find: "over || !plan.hopesFor(a)", replace: "over"}
+- {rule: only an ephemeral container that has ended has stopped, file: observe/workload/PodReading.java, find: "return last.isPresent() && status.getState() != null && status.getState().getRunning() == null", replace: "return last.isPresent()"}
 - {rule: a stop that hangs after a silence needs a fence of its own, file: core/proof/Fencing.java, find: "f.urgent() || s.silent(node.name())", replace: "true"}
 - {rule: only Quorate's own remediation is taken back, file: act/Remediation.java, find: ".filter(o -> own(fence, attempt, o)) .forEach(api::delete);", replace: ".forEach(api::delete);"}
 - {rule: who waits looks though nothing wakes it, file: core/report/RequeueAfter.java, find: "&& (report.condition(\"Ready\").answer() != Report.Answer.TRUE || report.condition(\"Active\").answer() != Report.Answer.TRUE)", replace: "&& false"}
 - {rule: a deleted group asks for a fence too, file: core/Planner.java, find: "() -> Sealing.steps(s), () -> Fencing.steps(s)); }", replace: "() -> Sealing.steps(s)); }"}
 - {rule: a deleted group keeps true what its proof rests on, file: core/Planner.java, find: "() -> NodeUpkeep.doubtful(s),", replace: ""}
-- {rule: a webhook that fails keeps no group on a lost node, file: observe/GateCheck.java, find: "&& !failed(e))", replace: ")"}
-- {rule: who is about to be given room is not unschedulable, file: observe/PodReading.java, find: "(nominated == null || nominated.isEmpty())", replace: "true"}
-- {rule: who waits for a volume that is being made is not unschedulable, file: observe/PodReading.java, find: "(c.getMessage() == null || EVERYWHERE.stream().noneMatch(c.getMessage()::contains))", replace: "true"}
-- {rule: failures of init containers count, file: observe/PodReading.java, find: "return Stream.concat(pod.getStatus().getInitContainerStatuses().stream(), pod.getStatus().getContainerStatuses().stream());", replace: "return pod.getStatus().getContainerStatuses().stream();"}
-- {rule: whom the scheduler would evict takes no room, file: observe/RoomReading.java, find: "|| l.priority() >= priority)", replace: "|| true)"}
-- {rule: no other group is counted as evicted, file: observe/RoomReading.java, find: "!l.group().isEmpty() || l.priority()", replace: "l.priority()"}
+- {rule: a webhook that fails keeps no group on a lost node, file: observe/workload/GateCheck.java, find: "&& !failed(e))", replace: ")"}
+- {rule: who is about to be given room is not unschedulable, file: observe/workload/PodReading.java, find: "(nominated == null || nominated.isEmpty())", replace: "true"}
+- {rule: who waits for a volume that is being made is not unschedulable, file: observe/workload/PodReading.java, find: "(c.getMessage() == null || EVERYWHERE.stream().noneMatch(c.getMessage()::contains))", replace: "true"}
+- {rule: failures of init containers count, file: observe/workload/PodReading.java, find: "return Stream.concat(pod.getStatus().getInitContainerStatuses().stream(), pod.getStatus().getContainerStatuses().stream());", replace: "return pod.getStatus().getContainerStatuses().stream();"}
+- {rule: whom the scheduler would evict takes no room, file: observe/capacity/RoomReading.java, find: "|| l.priority() >= priority)", replace: "|| true)"}
+- {rule: no other group is counted as evicted, file: observe/capacity/RoomReading.java, find: "!l.group().isEmpty() || l.priority()", replace: "l.priority()"}
 - {rule: room that is not needed any more is given back, file: core/rules/Starting.java, find: "there.filter(a -> replaced(s))", replace: "there"}
 - {rule: the room of a pod that is made anew is kept, file: core/rules/Starting.java, find: "there.filter(a -> replaced(s))", replace: "there.filter(a -> false)"}
-- {rule: a dry run that was refused opens nothing, file: observe/GateCheck.java, find: "return e.getMessage().contains(SHOWN) || failed(e) && (seen || e.getMessage().contains(WEBHOOK))", replace: "return true"}
-- {rule: a replica of the webhook that died keeps no group on its node, file: observe/GateCheck.java, find: "(seen || e.getMessage().contains(WEBHOOK))", replace: "seen"}
+- {rule: a dry run that was refused opens nothing, file: observe/workload/GateCheck.java, find: "return e.getMessage().contains(SHOWN) || failed(e) && (seen || e.getMessage().contains(WEBHOOK))", replace: "return true"}
+- {rule: a replica of the webhook that died keeps no group on its node, file: observe/workload/GateCheck.java, find: "(seen || e.getMessage().contains(WEBHOOK))", replace: "seen"}
 - {rule: the webhook puts on the gate beside others, file: admission/GatePatch.java, find: "gates.stream().noneMatch(g -> g.name().equals(Names.GATE))", replace: "false"}
 - {rule: the webhook lets no pod be evicted from a silent node, file: admission/GatePatch.java, find: "tolerate(spec.tolerations(), patch);", replace: ""}
-- {rule: callers know an authority before they are shown what it signed, file: serving/Trust.java, find: "trusted && !fits(", replace: "!fits("}
-- {rule: a dry run that shows no gate opens nothing, file: observe/GateCheck.java, find: "return gated", replace: "return true"}
-- {rule: a dry run is made again, file: observe/GateCheck.java, find: "nanoTime.getAsLong() - last.at() <", replace: "0 <"}
+- {rule: callers know an authority before they are shown what it signed, file: serving/CertificateRotator.java, find: "trusted && !fits(", replace: "!fits("}
+- {rule: a dry run that shows no gate opens nothing, file: observe/workload/GateCheck.java, find: "return gated", replace: "return true"}
+- {rule: a dry run is made again, file: observe/workload/GateCheck.java, find: "nanoTime.getAsLong() - last.at() <", replace: "0 <"}
 # Who goes first where room is short
 - {rule: only a higher priority goes first, file: observe/Rivals.java, find: "r.priority() > declared.priority()", replace: "r.priority() >= declared.priority()"}
 - {rule: nobody waits for ever for a rival, file: observe/Rivals.java, find: ".filter(r -> free(record, r, now).plus(KEPT).isAfter(now))", replace: ""}
@@ -491,12 +491,12 @@
 - {rule: a deleted group writes nothing twice into its record, file: core/rules/GroupDeletion.java, find: "|| Lists.any(pods, s.unknowns()::contains)", replace: ""}
 - {rule: what was found stays on the machine that it was found on, file: core/rules/Rebuild.java, find: "found.map(i -> i.adopted(shown, s.state().now())).orElseGet(", replace: "Optional.<Instance>empty().orElseGet("}
 - {rule: a leftover of an earlier attempt keeps no other method away, file: act/Remediation.java, find: "return new Answer(Answer.Kind.NONE, \"waits until \"", replace: "return new Answer(Answer.Kind.RUNNING, \"waits until \""}
-- {rule: a workload whose next pod would pass unseen is none, file: observe/WorkloadReading.java, find: "return template == null || group.equals(labels(template.getMetadata()).get(Names.GROUP_LABEL))", replace: "return true"}
-- {rule: a partition keeps the template without the label, file: observe/WorkloadReading.java, find: ".or(() -> HeldRollout.problem(set, pods))", replace: ""}
-- {rule: a paused Deployment makes pods without the label, file: observe/WorkloadReading.java, find: ".or(() -> HeldRollout.problem(deployment, sets))", replace: ""}
-- {rule: what has lost its controller may run, file: observe/WorkloadReading.java, find: ".map(maker.controller()::equals).orElse(true))", replace: ".map(maker.controller()::equals).orElse(false))"}
+- {rule: a workload whose next pod would pass unseen is none, file: observe/workload/WorkloadReading.java, find: "return template == null || group.equals(labels(template.getMetadata()).get(Names.GROUP_LABEL))", replace: "return true"}
+- {rule: a partition keeps the template without the label, file: observe/workload/WorkloadReading.java, find: ".or(() -> HeldRollout.problem(set, pods))", replace: ""}
+- {rule: a paused Deployment makes pods without the label, file: observe/workload/WorkloadReading.java, find: ".or(() -> HeldRollout.problem(deployment, sets))", replace: ""}
+- {rule: what has lost its controller may run, file: observe/workload/WorkloadReading.java, find: ".map(maker.controller()::equals).orElse(true))", replace: ".map(maker.controller()::equals).orElse(false))"}
 - {rule: what is held is seen, file: act/PodPatch.java, find: "holding.label(Names.GROUP_LABEL, group).label(Names.RESOURCE_LABEL, resource);", replace: ""}
-- {rule: a misspelt expression stops nothing, file: observe/Expressions.java, find: "throw new Unanswered(\"it is neither true nor false\");", replace: "return false;"}
+- {rule: a misspelt expression stops nothing, file: observe/policy/Expressions.java, find: "throw new Unanswered(\"it is neither true nor false\");", replace: "return false;"}
 - {rule: what ended long ago does not stand in the way, file: observe/Observer.java, find: "others.values().removeIf(ObservedPod::over);", replace: ""}
 - {rule: only what has ended is left out, file: core/state/ObservedPod.java, find: "return terminal() && phaseByKubelet && !containers.isEmpty()", replace: "return phaseByKubelet && !containers.isEmpty()"}
 - {rule: a lost node is given up only where the group could start afterwards, file: core/rules/Failover.java, find: "StartBlockers.after(s, node.name()).filter(Refusal::lasting)", replace: "Optional.<Refusal>empty()"}
@@ -513,141 +513,141 @@
 # Which pod is the group's next one
 - {rule: a pod that is set aside is not let through, file: core/owners/Situation.java, find: "if (pod.wanted()) {", replace: "if (!pod.deleted() && !pod.stale()) {"}
 - {rule: what was held and set aside is taken back once the record is lost, file: core/owners/Situation.java, find: "p -> p.gate() && p.held() && !p.deleted()", replace: "p -> p.gate() && p.held() && p.wanted()"}
-- {rule: another workload does not take the place of the one that the group runs, file: observe/WorkloadReading.java, find: "w, since)).filter(WorkloadReading::goesOn)", replace: "w, since)).filter(w -> false)"}
-- {rule: a Job that runs already does not give way to what comes after it, file: observe/WorkloadReading.java, find: "running.isEmpty() ? lasting : running", replace: "lasting"}
-- {rule: a pod that its StatefulSet removes is not let through, file: observe/WorkloadReading.java, find: "found.kept().filter(k -> !k.equals(pod.getMetadata().getName()))", replace: "found.kept().filter(k -> false)"}
-- {rule: a Deployment that adds a pod beside the old one is refused, file: observe/WorkloadReading.java, find: "return !surge.toString().matches(\"0+%?\");", replace: "return false;"}
+- {rule: another workload does not take the place of the one that the group runs, file: observe/workload/WorkloadReading.java, find: "w, since)).filter(WorkloadReading::goesOn)", replace: "w, since)).filter(w -> false)"}
+- {rule: a Job that runs already does not give way to what comes after it, file: observe/workload/WorkloadReading.java, find: "running.isEmpty() ? lasting : running", replace: "lasting"}
+- {rule: a pod that its StatefulSet removes is not let through, file: observe/workload/WorkloadReading.java, find: "found.kept().filter(k -> !k.equals(pod.getMetadata().getName()))", replace: "found.kept().filter(k -> false)"}
+- {rule: a Deployment that adds a pod beside the old one is refused, file: observe/workload/WorkloadReading.java, find: "return !surge.toString().matches(\"0+%?\");", replace: "return false;"}
 - {rule: who waits to hear that a proven stopped pod has failed hears it, file: core/rules/Stopping.java, find: "!pod.awaited().isEmpty()", replace: "false"}
 - {rule: nobody has a pod made without quorum, file: core/rules/NextPod.java, find: "s.declared().run() != Declaration.Run.ALWAYS || !s.quorum().yes()", replace: "false"}
 - {rule: nothing is stopped for a pod that would be refused, file: core/rules/ClaimReview.java, find: ".refusing()", replace: ".refusing().filter(_ -> false)"}
 - {rule: a refusal that looks like a lost race is told, file: act/Actor.java, find: "&& unchanged(seen, sight).isEmpty()", replace: ""}
-- {rule: an owner that a claim excludes is passed over, file: observe/Barriers.java, find: ".filter(n -> !n.equals(node.getMetadata().getName())).map(n -> \"claim \"", replace: ".filter(n -> false).map(n -> \"claim \""}
+- {rule: an owner that a claim excludes is passed over, file: observe/capacity/Barriers.java, find: ".filter(n -> !n.equals(node.getMetadata().getName())).map(n -> \"claim \"", replace: ".filter(n -> false).map(n -> \"claim \""}
 - {rule: who may run nowhere until somebody changes something asks for a person, file: core/report/StalledCondition.java, find: ".or(() -> unplaced(s))", replace: ""}
-- {rule: what another operator can fence this one cannot, file: port/KubernetesApi.java, find: ".filter(m -> LookedAfter.by(operator, m))", replace: ""}
+- {rule: what another operator can fence this one cannot, file: port/client/KubernetesApi.java, find: ".filter(m -> OperatorScope.by(operator, m))", replace: ""}
 - {rule: a start is timed by who looks on and not by who admitted it, file: core/rules/StartTimeout.java, find: "s.state().now().plus(l).minus(p.notReadyFor())", replace: "instance.since().plus(l)"}
-- {rule: the wait at the gate is no time of a start, file: observe/PodTimes.java, find: "if (!p.ready() && !p.gate())", replace: "if (!p.ready())"}
+- {rule: the wait at the gate is no time of a start, file: observe/workload/PodTimes.java, find: "if (!p.ready() && !p.gate())", replace: "if (!p.ready())"}
 # A look, and what is known without one
-- {rule: the boot in which a deletion is found is read after it, file: port/AskedOnce.java, find: "if (!graceSeconds.equals(OptionalLong.of(0)))", replace: "if (false)"}
-- {rule: what an earlier glance has asked for is old, file: port/Answers.java, find: "fresh.clear();", replace: ""}
-- {rule: a look is as old as the glance before it, file: port/Answers.java, find: "since = glanced;", replace: ""}
-- {rule: what makes another pod is asked for again, file: port/Answers.java, find: "if (!uids.equals(pods)) {", replace: "if (false) {"}
-- {rule: what was not there is asked for again, file: port/Answers.java, find: "if (found.isEmpty() && NAMED.contains(kind))", replace: "if (false)"}
-- {rule: who fails to write asks for everything again, file: port/AskedOnce.java, find: "answers().look(); throw e;", replace: "throw e;"}
-- {rule: a look that was held up begins anew, file: port/Answers.java, find: "return nanoTime.getAsLong() - began > OLD.toNanos();", replace: "return false;"}
-- {rule: what is done follows from a look, file: GroupLooks.java, find: "s instanceof Step.WriteRecord w && w.change() == Change.Started", replace: "true"}
-- {rule: a group is released after a look, file: GroupLooks.java, find: "!plan.released() &&", replace: ""}
-- {rule: a group is said to be suspended after a look, file: GroupLooks.java, find: "(plan.report().condition(\"Suspended\").answer() != Report.Answer.TRUE || reporter.told(plan.report(), decision.seen()))", replace: "true"}
-- {rule: who waits for something looks for it, file: GroupLooks.java, find: "var overdue = group.waits && due(group);", replace: "var overdue = false;"}
-- {rule: what is heard does not put off the next look, file: GroupLooks.java, find: "group.due = asked - latest < 0 ? asked : latest;", replace: "group.due = asked;"}
-- {rule: what a watch has not told yet the operator knows from its own write, file: port/Answers.java, find: "if (own != null && version(own) > version(told))", replace: "if (false)"}
-- {rule: a node that seems silent is asked for, file: observe/Heartbeats.java, find: "|| quiet >= counts && beat.readAt() - beat.seenAt() < counts", replace: ""}
-- {rule: a silent node is asked for in each look, file: observe/Heartbeats.java, find: "(beat.readAt() - since < 0 ||", replace: "(false ||"}
-- {rule: what runs on a node is known for a moment, file: observe/NodeLoads.java, find: "last.at() - asked.getAsLong() > -MOMENT.toNanos()", replace: "true"}
-- {rule: what a late watch tells of a node's record does not count, file: port/SharedNodeRecords.java, find: "told.version() > known.version() ? told : known", replace: "told"}
-- {rule: at a glance nothing is decided about a fence, file: FenceGlances.java, find: "|| !written && (plan.verdict().isPresent() || seen.open().isPresent())", replace: ""}
+- {rule: the boot in which a deletion is found is read after it, file: port/cache/CachingApi.java, find: "if (!graceSeconds.equals(OptionalLong.of(0)))", replace: "if (false)"}
+- {rule: what an earlier glance has asked for is old, file: port/cache/ReconcileCache.java, find: "fresh.clear();", replace: ""}
+- {rule: a look is as old as the glance before it, file: port/cache/ReconcileCache.java, find: "since = glanced;", replace: ""}
+- {rule: what makes another pod is asked for again, file: port/cache/ReconcileCache.java, find: "if (!uids.equals(pods)) {", replace: "if (false) {"}
+- {rule: what was not there is asked for again, file: port/cache/ReconcileCache.java, find: "if (found.isEmpty() && NAMED.contains(kind))", replace: "if (false)"}
+- {rule: who fails to write asks for everything again, file: port/cache/CachingApi.java, find: "answers().look(); throw e;", replace: "throw e;"}
+- {rule: a look that was held up begins anew, file: port/cache/ReconcileCache.java, find: "return nanoTime.getAsLong() - began > OLD.toNanos();", replace: "return false;"}
+- {rule: what is done follows from a look, file: reconcile/GroupEvaluator.java, find: "s instanceof Step.WriteRecord w && w.change() == Change.Started", replace: "true"}
+- {rule: a group is released after a look, file: reconcile/GroupEvaluator.java, find: "!plan.released() &&", replace: ""}
+- {rule: a group is said to be suspended after a look, file: reconcile/GroupEvaluator.java, find: "(plan.report().condition(\"Suspended\").answer() != Report.Answer.TRUE || reporter.told(plan.report(), decision.seen()))", replace: "true"}
+- {rule: who waits for something looks for it, file: reconcile/GroupEvaluator.java, find: "var overdue = group.waits && due(group);", replace: "var overdue = false;"}
+- {rule: what is heard does not put off the next look, file: reconcile/GroupEvaluator.java, find: "group.due = asked - latest < 0 ? asked : latest;", replace: "group.due = asked;"}
+- {rule: what a watch has not told yet the operator knows from its own write, file: port/cache/ReconcileCache.java, find: "if (own != null && version(own) > version(told))", replace: "if (false)"}
+- {rule: a node that seems silent is asked for, file: observe/heartbeat/Heartbeats.java, find: "|| quiet >= counts && beat.readAt() - beat.seenAt() < counts", replace: ""}
+- {rule: a silent node is asked for in each look, file: observe/heartbeat/Heartbeats.java, find: "(beat.readAt() - since < 0 ||", replace: "(false ||"}
+- {rule: what runs on a node is known for a moment, file: observe/capacity/NodeLoads.java, find: "last.at() - asked.getAsLong() > -MOMENT.toNanos()", replace: "true"}
+- {rule: what a late watch tells of a node's record does not count, file: port/cache/NodeRecordCache.java, find: "told.version() > known.version() ? told : known", replace: "told"}
+- {rule: at a glance nothing is decided about a fence, file: reconcile/CachedFenceEvaluator.java, find: "|| !written && (plan.verdict().isPresent() || seen.open().isPresent())", replace: ""}
 - {rule: a proof rests on the fence as it is now, file: observe/Observer.java, find: "Fences.proves(f, doubtful)", replace: "false"}
 - {rule: one fence serves who has asked before it begins, file: core/fence/FencePlanner.java, find: "return mayBegin(c, attempt) && !gathers(c, attempt);", replace: "return mayBegin(c, attempt);"}
 - {rule: one machine is not switched off twice, file: core/fence/FencePlanner.java, find: "&& c.other().isEmpty();", replace: ";"}
-- {rule: an attempt begins only beside all fences that there are, file: FenceGlances.java, find: "|| Fences.tried(fence) ||", replace: "||"}
-- {rule: what another fence has proven counts as it is now, file: NodeFenceReconciler.java, find: "Fences.serves(f, fence)", replace: "false"}
-- {rule: a fence is looked at in time though nothing is told, file: FenceGlances.java, find: "&& last.plus(Fences.undecided(fence) ? UNDECIDED : DECIDED).isAfter(now)", replace: ""}
+- {rule: an attempt begins only beside all fences that there are, file: reconcile/CachedFenceEvaluator.java, find: "|| Fences.tried(fence) ||", replace: "||"}
+- {rule: what another fence has proven counts as it is now, file: reconcile/NodeFenceReconciler.java, find: "Fences.serves(f, fence)", replace: "false"}
+- {rule: a fence is looked at in time though nothing is told, file: reconcile/CachedFenceEvaluator.java, find: "&& last.plus(Fences.undecided(fence) ? UNDECIDED : DECIDED).isAfter(now)", replace: ""}
 - {rule: a scheduler that has just started is not believed at once, file: core/rules/WorkloadFailure.java, find: "refused(s, i).filter(t -> !t.isAfter(s.state().now())).isPresent())", replace: "refused(s, i).isPresent())"}
-- {rule: a fence rests only while somebody is at it, file: FenceGlances.java, find: "if (!AT_IT.contains(seen.answer().kind())) {", replace: "if (false) {"}
-- {rule: whether a node falls silent is asked for a fence, file: FenceGlances.java, find: "return unclear || seen.over()", replace: "return seen.over()"}
-- {rule: a method that selects a node no more is for one that is gone alone, file: observe/Fences.java, find: ".filter(f -> !asksAbout(f, node))", replace: ""}
-- {rule: what is to be done after a fence is done, file: FenceGlances.java, find: "|| reading.taint(seen, plan, node, methods) != FenceTaint.NOTHING", replace: ""}
+- {rule: a fence rests only while somebody is at it, file: reconcile/CachedFenceEvaluator.java, find: "if (!AT_IT.contains(seen.answer().kind())) {", replace: "if (false) {"}
+- {rule: whether a node falls silent is asked for a fence, file: reconcile/CachedFenceEvaluator.java, find: "return unclear || seen.over()", replace: "return seen.over()"}
+- {rule: a method that selects a node no more is for one that is gone alone, file: observe/node/Fences.java, find: ".filter(f -> !asksAbout(f, node))", replace: ""}
+- {rule: what is to be done after a fence is done, file: reconcile/CachedFenceEvaluator.java, find: "|| reading.taint(seen, plan, node, methods) != FenceTaint.NOTHING", replace: ""}
 # Who may run a group, as the nodes decide it
-- {rule: a voter that starts anew keeps to what it may have granted a moment ago, file: core/licence/Voter.java, find: "now.plus(word.longest())", replace: "now"}
-- {rule: nor does it forget for how long a node may live by earlier votes, file: core/licence/Voter.java, find: "now.plus(word.longest())", replace: "now.plus(word.lock())"}
-- {rule: an epoch is granted to one node, file: core/licence/Voter.java, find: "var again = same && word.epoch() == epoch;", replace: "var again = word.epoch() == epoch;"}
-- {rule: nobody else gets a vote that may count still, file: core/licence/Voter.java, find: "&& (same || gone || free(now))", replace: ""}
-- {rule: an epoch is sealed once nobody lives by the last grant, file: core/licence/Voter.java, find: "if (!free(now)) {", replace: "if (false) {"}
-- {rule: what is sealed is granted to nobody, file: core/licence/Voter.java, find: "word.epoch() > epoch ? this", replace: "word.epoch() >= epoch ? this"}
-- {rule: the end of an earlier epoch frees no vote, file: core/licence/Voter.java, find: "word.names(holder) && word.epoch() <= epoch", replace: "word.names(holder)"}
-- {rule: a group runs by a majority of votes, file: core/licence/Holder.java, find: ".skip(licence.majority() - 1L)", replace: ""}
-- {rule: who hears nobody asks for no votes, file: core/licence/Holder.java, find: ".compareTo(LATELY) > 0", replace: ".compareTo(LATELY) > 9"}
-- {rule: an answer that comes late takes nothing away, file: core/licence/Holder.java, find: "BinaryOperator.maxBy(order)", replace: "(a, b) -> b"}
-- {rule: those that seal have a voter in common with those that grant, file: core/licence/Licence.java, find: "count(votes) > voters.size() - majority()", replace: "count(votes) >= voters.size() - majority()"}
-- {rule: nobody has two votes, file: core/licence/Licence.java, find: "voters.stream().filter(votes::contains).count()", replace: "votes.size()"}
-- {rule: a vote is kept for longer than it counts, file: core/licence/Terms.java, find: "hold.plus(MARGIN)", replace: "hold"}
-- {rule: who has lost the licence makes room for a later epoch, file: core/licence/Holder.java, find: "&& (highest <= licence.epoch() || now.compareTo(until()) < 0)", replace: ""}
-- {rule: an answer counts from its own question, file: core/licence/Holder.java, find: "asked.get(number)", replace: "asked.values().stream().findFirst().orElse(null)"}
-- {rule: an epoch that is over does not come back, file: core/licence/Holder.java, find: "return other.epoch() > licence.epoch()", replace: "return !other.equals(licence)"}
-- {rule: votes that are split become free for a later epoch, file: core/licence/Voter.java, find: "wants ? epoch : known", replace: "known"}
-- {rule: a later epoch that nobody asks for any more is forgotten, file: core/licence/Voter.java, find: "now.compareTo(wanted) < 0 ? highest : 0", replace: "highest"}
-- {rule: a later epoch is known as long as somebody asks for it, file: core/licence/Voter.java, find: "question.votes() && epoch >= known", replace: "question.votes() && epoch > known"}
-- {rule: who only looks keeps nobody from asking, file: core/licence/Voter.java, find: "question.votes() && epoch >= known", replace: "epoch >= known"}
-- {rule: a question that comes late does not shorten what a start waits for, file: core/licence/Voter.java, find: "again && word.lock().compareTo(question.lock()) > 0 ? word.lock() : question.lock()", replace: "question.lock()"}
-- {rule: it takes a majority to let a group run for good, file: core/licence/Seat.java, find: "h.licence().grants(lasting)", replace: "!lasting.isEmpty()"}
-- {rule: a vote that was asked for some seconds is none for good, file: core/licence/Seat.java, find: "|| number - last.getAsLong() < 0", replace: ""}
-- {rule: a refusal is no vote for good, file: core/licence/Seat.java, find: "if (!yes || !known ||", replace: "if (!known ||"}
-- {rule: a vote for good that was asked for an earlier epoch is none for this one, file: core/licence/Seat.java, find: "|| !known ||", replace: "||"}
-- {rule: what a node may have forgotten gets no vote, file: core/licence/Seat.java, find: "promises().equals(Promises.NONE) ?", replace: "false ?"}
-- {rule: nothing is sealed while somebody has the vote, file: core/licence/Seat.java, find: "sealed < epoch && answer.yes()", replace: "sealed < epoch"}
-- {rule: who ends asks for votes that last, file: core/licence/Seat.java, find: "new Question(q.asks(), q.epoch(), Word.ALWAYS, q.votes())", replace: "q"}
+- {rule: a voter that starts anew keeps to what it may have granted a moment ago, file: core/voting/Voter.java, find: "now.plus(word.longest())", replace: "now"}
+- {rule: nor does it forget for how long a node may live by earlier votes, file: core/voting/Voter.java, find: "now.plus(word.longest())", replace: "now.plus(word.lock())"}
+- {rule: an epoch is granted to one node, file: core/voting/Voter.java, find: "var again = same && word.epoch() == epoch;", replace: "var again = word.epoch() == epoch;"}
+- {rule: nobody else gets a vote that may count still, file: core/voting/Voter.java, find: "&& (same || gone || free(now))", replace: ""}
+- {rule: an epoch is sealed once nobody lives by the last grant, file: core/voting/Voter.java, find: "if (!free(now)) {", replace: "if (false) {"}
+- {rule: what is sealed is granted to nobody, file: core/voting/Voter.java, find: "word.epoch() > epoch ? this", replace: "word.epoch() >= epoch ? this"}
+- {rule: the end of an earlier epoch frees no vote, file: core/voting/Voter.java, find: "word.names(holder) && word.epoch() <= epoch", replace: "word.names(holder)"}
+- {rule: a group runs by a majority of votes, file: core/voting/LeaseHolder.java, find: ".skip(licence.majority() - 1L)", replace: ""}
+- {rule: who hears nobody asks for no votes, file: core/voting/LeaseHolder.java, find: ".compareTo(LATELY) > 0", replace: ".compareTo(LATELY) > 9"}
+- {rule: an answer that comes late takes nothing away, file: core/voting/LeaseHolder.java, find: "BinaryOperator.maxBy(order)", replace: "(a, b) -> b"}
+- {rule: those that seal have a voter in common with those that grant, file: core/voting/VotingConfig.java, find: "count(votes) > voters.size() - majority()", replace: "count(votes) >= voters.size() - majority()"}
+- {rule: nobody has two votes, file: core/voting/VotingConfig.java, find: "voters.stream().filter(votes::contains).count()", replace: "votes.size()"}
+- {rule: a vote is kept for longer than it counts, file: core/voting/LeaseTiming.java, find: "hold.plus(MARGIN)", replace: "hold"}
+- {rule: who has lost the licence makes room for a later epoch, file: core/voting/LeaseHolder.java, find: "&& (highest <= licence.epoch() || now.compareTo(until()) < 0)", replace: ""}
+- {rule: an answer counts from its own question, file: core/voting/LeaseHolder.java, find: "asked.get(number)", replace: "asked.values().stream().findFirst().orElse(null)"}
+- {rule: an epoch that is over does not come back, file: core/voting/LeaseHolder.java, find: "return other.epoch() > licence.epoch()", replace: "return !other.equals(licence)"}
+- {rule: votes that are split become free for a later epoch, file: core/voting/Voter.java, find: "wants ? epoch : known", replace: "known"}
+- {rule: a later epoch that nobody asks for any more is forgotten, file: core/voting/Voter.java, find: "now.compareTo(wanted) < 0 ? highest : 0", replace: "highest"}
+- {rule: a later epoch is known as long as somebody asks for it, file: core/voting/Voter.java, find: "question.votes() && epoch >= known", replace: "question.votes() && epoch > known"}
+- {rule: who only looks keeps nobody from asking, file: core/voting/Voter.java, find: "question.votes() && epoch >= known", replace: "epoch >= known"}
+- {rule: a question that comes late does not shorten what a start waits for, file: core/voting/Voter.java, find: "again && word.lock().compareTo(question.lock()) > 0 ? word.lock() : question.lock()", replace: "question.lock()"}
+- {rule: it takes a majority to let a group run for good, file: core/voting/VotingParticipant.java, find: "h.licence().grants(lasting)", replace: "!lasting.isEmpty()"}
+- {rule: a vote that was asked for some seconds is none for good, file: core/voting/VotingParticipant.java, find: "|| number - last.getAsLong() < 0", replace: ""}
+- {rule: a refusal is no vote for good, file: core/voting/VotingParticipant.java, find: "if (!yes || !known ||", replace: "if (!known ||"}
+- {rule: a vote for good that was asked for an earlier epoch is none for this one, file: core/voting/VotingParticipant.java, find: "|| !known ||", replace: "||"}
+- {rule: what a node may have forgotten gets no vote, file: core/voting/VotingParticipant.java, find: "promises().equals(VoterState.NONE) ?", replace: "false ?"}
+- {rule: nothing is sealed while somebody has the vote, file: core/voting/VotingParticipant.java, find: "sealed < epoch && answer.yes()", replace: "sealed < epoch"}
+- {rule: who ends asks for votes that last, file: core/voting/VotingParticipant.java, find: "new VoteRequest(q.asks(), q.epoch(), PersistedVote.ALWAYS, q.votes())", replace: "q"}
 
 # What agents are told
-- {rule: while an epoch lasts nobody else gets a vote, file: agents/Orders.java, find: "before.filter(l -> l.epoch() == record.epoch())", replace: "Optional.<Licence>empty()"}
-- {rule: a group without agents on all owners runs without votes, file: agents/Orders.java, find: "members.keySet().containsAll(record.owners())", replace: "members.size() >= record.owners().size()"}
-- {rule: two owners have no votes, file: agents/Orders.java, find: "record.owners().size() >= Licence.FEWEST", replace: "true"}
-- {rule: a group that is to run on without quorum has no votes, file: agents/Orders.java, find: "&& quorum.onLoss() == QuorumPolicy.OnLoss.SUSPEND", replace: ""}
-- {rule: a group that may run with half of its nodes has no votes, file: agents/Orders.java, find: "&& !half &&", replace: "&&"}
-- {rule: what stops runs by votes until it has stopped, file: agents/Orders.java, find: "|| !pods(record, claim).isEmpty()", replace: ""}
-- {rule: who votes is told though it is an owner no more, file: agents/Orders.java, find: "flatMap(l -> l.voters().stream()).map(Member::node).forEach(nodes::add);", replace: "toList();"}
-- {rule: who voted first votes until others do, file: agents/Orders.java, find: "Stream.concat(Stream.of(l), record.mandate().flatMap(Mandate::licence).stream())", replace: "Stream.of(l)"}
-- {rule: votes that did not arrive are not tried again at once, file: agents/AgentBook.java, find: "&& reach.rested(uid)", replace: ""}
-- {rule: votes that were withdrawn are tried again only where nodes reach each other, file: agents/AgentBook.java, find: "active.filter(AgentReport.Group::reachesOthers).isPresent()", replace: "true"}
-- {rule: a group that is to run without votes gets an epoch without, file: agents/AgentBook.java, find: "!Orders.byVotes(g.declared(), record)", replace: "false"}
+- {rule: while an epoch lasts nobody else gets a vote, file: agents/AssignmentPlanner.java, find: "before.filter(l -> l.epoch() == record.epoch())", replace: "Optional.<VotingConfig>empty()"}
+- {rule: a group without agents on all owners runs without votes, file: agents/AssignmentPlanner.java, find: "members.keySet().containsAll(record.owners())", replace: "members.size() >= record.owners().size()"}
+- {rule: two owners have no votes, file: agents/AssignmentPlanner.java, find: "record.owners().size() >= VotingConfig.FEWEST", replace: "true"}
+- {rule: a group that is to run on without quorum has no votes, file: agents/AssignmentPlanner.java, find: "&& quorum.onLoss() == QuorumPolicy.OnLoss.SUSPEND", replace: ""}
+- {rule: a group that may run with half of its nodes has no votes, file: agents/AssignmentPlanner.java, find: "&& !half &&", replace: "&&"}
+- {rule: what stops runs by votes until it has stopped, file: agents/AssignmentPlanner.java, find: "|| !pods(record, claim).isEmpty()", replace: ""}
+- {rule: who votes is told though it is an owner no more, file: agents/AssignmentPlanner.java, find: "flatMap(l -> l.voters().stream()).map(Member::node).forEach(nodes::add);", replace: "toList();"}
+- {rule: who voted first votes until others do, file: agents/AssignmentPlanner.java, find: "Stream.concat(Stream.of(l), record.mandate().flatMap(VotingRecord::licence).stream())", replace: "Stream.of(l)"}
+- {rule: votes that did not arrive are not tried again at once, file: agents/AgentRegistry.java, find: "&& reach.rested(uid)", replace: ""}
+- {rule: votes that were withdrawn are tried again only where nodes reach each other, file: agents/AgentRegistry.java, find: "active.filter(SyncRequest.Group::reachesOthers).isPresent()", replace: "true"}
+- {rule: a group that is to run without votes gets an epoch without, file: agents/AgentRegistry.java, find: "!AssignmentPlanner.byVotes(g.declared(), record)", replace: "false"}
 - {rule: others vote only under a new epoch, file: core/rules/NewVoters.java, find: "s.state().surroundings().testimony().outdated() &&", replace: ""}
 - {rule: no new epoch begins while its pod stops, file: core/rules/NewVoters.java, find: "&& ClaimReview.underWay(s).isEmpty()", replace: ""}
-- {rule: a node keeps what it has promised until there is a later epoch, file: agents/AgentDesk.java, find: "orElse(0) > g.epoch()", replace: "orElse(0) >= g.epoch()"}
-- {rule: what an operator has not looked at yet is not gone, file: agents/AgentDesk.java, find: "leader.gone(g.name(), g.uid())", replace: "true"}
-- {rule: a second machine does not speak for a node, file: agents/AgentDesk.java, find: "if (refusal.isEmpty()) {", replace: "if (true) {"}
+- {rule: a node keeps what it has promised until there is a later epoch, file: agents/AgentSyncHandler.java, find: "orElse(0) > g.epoch()", replace: "orElse(0) >= g.epoch()"}
+- {rule: what an operator has not looked at yet is not gone, file: agents/AgentSyncHandler.java, find: "leader.gone(g.name(), g.uid())", replace: "true"}
+- {rule: a second machine does not speak for a node, file: agents/AgentSyncHandler.java, find: "if (refusal.isEmpty()) {", replace: "if (true) {"}
 - {rule: the token of somebody else is that of no agent, file: agents/AgentTokens.java, find: ".filter(u -> user.equals(u.getUsername()))", replace: ""}
 - {rule: a token for somebody else says nothing here, file: agents/AgentTokens.java, find: ".filter(_ -> status.getAudiences().contains(AUDIENCE))", replace: ""}
-- {rule: a new operator learns by whose votes a group runs, file: agents/AgentBook.java, find: ".or(() -> learnt(uid, record)).or(group::licence)", replace: ".or(group::licence)"}
-- {rule: who has lost his disk has sealed nothing, file: agents/AgentBook.java, find: "filter(h -> h.agent().member().equals(voter))", replace: "filter(_ -> true)"}
-- {rule: only who has sealed the epoch itself counts, file: agents/AgentBook.java, find: "g -> g.sealed() >= l.epoch()", replace: "g -> g.sealed() > 0"}
-- {rule: who was not heard for long is not free, file: agents/AgentBook.java, find: "l.seals(Lists.filter(l.voters(), reach::lately)", replace: "l.seals(l.voters()"}
-- {rule: no new epoch is due while most that are to vote are silent, file: agents/AgentBook.java, find: "next.filter(l -> l.grants(Lists.filter(l.voters(), reach::lately)))", replace: "next"}
-- {rule: no new epoch is due while the active node is silent, file: agents/AgentBook.java, find: "|| record.claim().map(Claim::node).filter(this::lately).isEmpty()", replace: ""}
-- {rule: what voters said before a node had its votes does not make it apart, file: agents/AgentBook.java, find: "&& reach.later(v, heard.agent().member())", replace: ""}
+- {rule: a new operator learns by whose votes a group runs, file: agents/AgentRegistry.java, find: ".or(() -> learnt(uid, record)).or(group::licence)", replace: ".or(group::licence)"}
+- {rule: who has lost his disk has sealed nothing, file: agents/AgentRegistry.java, find: "filter(h -> h.agent().member().equals(voter))", replace: "filter(_ -> true)"}
+- {rule: only who has sealed the epoch itself counts, file: agents/AgentRegistry.java, find: "g -> g.sealed() >= l.epoch()", replace: "g -> g.sealed() > 0"}
+- {rule: who was not heard for long is not free, file: agents/AgentRegistry.java, find: "l.seals(Lists.filter(l.voters(), reach::lately)", replace: "l.seals(l.voters()"}
+- {rule: no new epoch is due while most that are to vote are silent, file: agents/AgentRegistry.java, find: "next.filter(l -> l.grants(Lists.filter(l.voters(), reach::lately)))", replace: "next"}
+- {rule: no new epoch is due while the active node is silent, file: agents/AgentRegistry.java, find: "|| record.claim().map(Claim::node).filter(this::lately).isEmpty()", replace: ""}
+- {rule: what voters said before a node had its votes does not make it apart, file: agents/AgentRegistry.java, find: "&& reach.later(v, heard.agent().member())", replace: ""}
 - {rule: a kubelet that was never heard has its time, file: core/owners/Situation.java, find: "n.standing(state.grace()).unseen() ||", replace: ""}
-- {rule: a higher epoch shortens no vote, file: core/licence/Voter.java, find: "Collections.max(List.of(now.plus(lock), before))", replace: "now.plus(lock)"}
-- {rule: who said too early that its vote is free is asked again, file: agents/AgentBook.java, find: "&& !reach.later(v, h.agent().member())", replace: "&& false"}
-- {rule: nobody is asked again while the active node has no votes, file: agents/AgentBook.java, find: ".filter(h -> says(uid, h.agent().member(), AgentReport.Group::held))", replace: ""}
-- {rule: who says that he has lost his votes is there, file: agents/AgentBook.java, find: ".filter(AgentReport.Group::held)", replace: ""}
-- {rule: what was promised for good is over only where nothing runs, file: core/licence/Voter.java, find: "word.holder().filter(h -> h.node().equals(settled.get(word.epoch()))).isPresent();", replace: "true;"}
-- {rule: a vote that can be asked for again is kept until it runs out, file: core/licence/Voter.java, find: "var gone = word.forGood() &&", replace: "var gone ="}
-- {rule: whom a vote for good is passed on to lives by it as long as by any other, file: core/licence/Voter.java, find: "gone ? now : Collections", replace: "Collections"}
-- {rule: voters hear of the end of an epoch only once nothing runs there, file: agents/Orders.java, find: ".filter(d -> record.unsettled(i -> i.node().equals(d.to())).isEmpty())", replace: ""}
-- {rule: a lost node whose agent this operator never heard votes as it did before, file: agents/Orders.java, find: "record.mandate().flatMap(Mandate::licence).stream(), before.stream()", replace: "record.mandate().flatMap(Mandate::licence).stream(), Stream.<Licence>empty()"}
-- {rule: an epoch that is over is followed by another, file: agents/Duty.java, find: "over ? epoch + 1 : epoch", replace: "epoch"}
-- {rule: a node whose votes were withdrawn gets no others, file: agents/Orders.java, find: "runs.filter(_ -> !withdrawn)", replace: "runs"}
+- {rule: a higher epoch shortens no vote, file: core/voting/Voter.java, find: "Collections.max(List.of(now.plus(lock), before))", replace: "now.plus(lock)"}
+- {rule: who said too early that its vote is free is asked again, file: agents/AgentRegistry.java, find: "&& !reach.later(v, h.agent().member())", replace: "&& false"}
+- {rule: nobody is asked again while the active node has no votes, file: agents/AgentRegistry.java, find: ".filter(h -> says(uid, h.agent().member(), SyncRequest.Group::held))", replace: ""}
+- {rule: who says that he has lost his votes is there, file: agents/AgentRegistry.java, find: ".filter(SyncRequest.Group::held)", replace: ""}
+- {rule: what was promised for good is over only where nothing runs, file: core/voting/Voter.java, find: "word.holder().filter(h -> h.node().equals(settled.get(word.epoch()))).isPresent();", replace: "true;"}
+- {rule: a vote that can be asked for again is kept until it runs out, file: core/voting/Voter.java, find: "var gone = word.forGood() &&", replace: "var gone ="}
+- {rule: whom a vote for good is passed on to lives by it as long as by any other, file: core/voting/Voter.java, find: "gone ? now : Collections", replace: "Collections"}
+- {rule: voters hear of the end of an epoch only once nothing runs there, file: agents/AssignmentPlanner.java, find: ".filter(d -> record.unsettled(i -> i.node().equals(d.to())).isEmpty())", replace: ""}
+- {rule: a lost node whose agent this operator never heard votes as it did before, file: agents/AssignmentPlanner.java, find: "record.mandate().flatMap(VotingRecord::licence).stream(), before.stream()", replace: "record.mandate().flatMap(VotingRecord::licence).stream(), Stream.<VotingConfig>empty()"}
+- {rule: an epoch that is over is followed by another, file: wire/Assignment.java, find: "over ? epoch + 1 : epoch", replace: "epoch"}
+- {rule: a node whose votes were withdrawn gets no others, file: agents/AssignmentPlanner.java, find: "runs.filter(_ -> !withdrawn)", replace: "runs"}
 
 # What is proven by votes that are withheld
 - {rule: only what its node halts has stopped without votes, file: core/owners/Situation.java, find: "m -> m.guards(instance)", replace: "_ -> true"}
-- {rule: votes of another epoch halt nothing, file: core/record/Mandate.java, find: "epoch == instance.epoch() &&", replace: ""}
-- {rule: only the licence that the record tells of proves anything, file: core/owners/Situation.java, find: "record.mandate().flatMap(Mandate::licence).equals(licence) &&", replace: ""}
+- {rule: votes of another epoch halt nothing, file: core/record/VotingRecord.java, find: "epoch == instance.epoch() &&", replace: ""}
+- {rule: only the licence that the record tells of proves anything, file: core/owners/Situation.java, find: "record.mandate().flatMap(VotingRecord::licence).equals(licence) &&", replace: ""}
 - {rule: late writes to a volume that others write have to be accepted, file: core/owners/Situation.java, find: "&& !state.surroundings().shared().contains(instance.podUid())", replace: ""}
 - {rule: who asks for a fence gets no proof by votes, file: core/owners/Situation.java, find: "!declared().fencing().named()", replace: "declared().accepts(Evidence.Kind.NodeFenced)"}
 - {rule: what may go on is not deleted for a kubelet that fell silent with its votes, file: core/owners/Situation.java, find: "state.downAfter().plus(AGENT_FOLLOWS)", replace: "Duration.ZERO"}
 - {rule: the agent of a node that is back has its time, file: core/owners/Situation.java, find: "r.since().plus(AGENT_FOLLOWS)", replace: "r.since()"}
 - {rule: a running pod is not proven stopped by votes before it is deleted, file: core/proof/Settlement.java, find: "if (!pod.map(ObservedPod::deleted).orElse(true)) {", replace: "if (false) {"}
 - {rule: nothing is sealed of what is not deleted yet, file: core/proof/Sealing.java, find: "&& s.pod(instance).map(ObservedPod::deleted).orElse(true)", replace: ""}
-- {rule: once votes do not count they never do again under that epoch, file: core/rules/Mandates.java, find: "|| before.filter(Mandate::withdrawn).isPresent()", replace: ""}
-- {rule: what is not halted any more is written down, file: core/rules/Mandates.java, find: "testimony.withdrawal().isPresent() || before.filter(m -> m.pods().stream().anyMatch(testimony.loose()::contains)).isPresent()", replace: "testimony.withdrawal().isPresent()"}
+- {rule: once votes do not count they never do again under that epoch, file: core/rules/VotingRecordUpdates.java, find: "|| before.filter(VotingRecord::withdrawn).isPresent()", replace: ""}
+- {rule: what is not halted any more is written down, file: core/rules/VotingRecordUpdates.java, find: "testimony.withdrawal().isPresent() || before.filter(m -> m.pods().stream().anyMatch(testimony.loose()::contains)).isPresent()", replace: "testimony.withdrawal().isPresent()"}
 - {rule: a node that others have lost and its Lease has not is not fenced, file: core/proof/Fencing.java, find: "s.silent(instance.node()) &&", replace: "s.lost(instance.node()) &&"}
 - {rule: who waits long before it leaves a node does so, file: core/state/GroupState.java, find: "&& !declared.failover().patient()", replace: ""}
 - {rule: an epoch that was sealed is used up, file: core/rules/ClaimReview.java, find: "if (sealed(record, claim)) {", replace: "if (false) {"}
 - {rule: a kubelet that answers has its time to stop what nobody may have halted, file: core/proof/Settlement.java, find: "!s.outlives(instance.node()) ||", replace: "true ||"}
-- {rule: what others have sealed never runs again, file: agents/Duty.java, find: "|| sealed >= before.epoch()", replace: ""}
-- {rule: what a node is told late counts no more, file: agents/Duty.java, find: "|| epoch < before.epoch()", replace: ""}
-- {rule: what ran without votes runs on until there are some, file: agents/Duty.java, find: "now.filter(p -> p.until().isPositive())", replace: "now"}
-- {rule: what may have been replaced gets no permit for ever, file: agents/Duty.java, find: ".filter(p -> here || p.runsOut())", replace: ""}
-- {rule: what ran for good under an earlier epoch runs for a while at most, file: agents/Duty.java, find: ".filter(_ -> before.forGood())", replace: ".filter(_ -> false)"}
-- {rule: what was promised for good was for that epoch, file: core/licence/Seat.java, find: "same ? lasting : Set.of()", replace: "lasting"}
-- {rule: votes for another epoch permit nothing, file: agents/Duty.java, find: "holder.filter(h -> h.licence().epoch() == epoch)", replace: "holder"}
-- {rule: a lost letter is no reason to do without votes, file: agents/Reach.java, find: "there.filter(t -> now.minus(t).compareTo(ROUND) >= 0).isPresent()", replace: "there.isPresent()"}
-- {rule: a few disturbances in weeks do not add up, file: agents/Reach.java, find: "now.minus(before.since()).compareTo(twice) >= 0", replace: "false"}
-- {rule: only who is heard after the loss shows that the nodes are there, file: agents/Reach.java, find: ".filter(v -> asked.getOrDefault(v, Duration.ZERO).compareTo(since) >= 0)", replace: ""}
+- {rule: what others have sealed never runs again, file: wire/Assignment.java, find: "|| sealed >= before.epoch()", replace: ""}
+- {rule: what a node is told late counts no more, file: wire/Assignment.java, find: "|| epoch < before.epoch()", replace: ""}
+- {rule: what ran without votes runs on until there are some, file: wire/Assignment.java, find: "now.filter(p -> p.until().isPositive())", replace: "now"}
+- {rule: what may have been replaced gets no permit for ever, file: wire/Assignment.java, find: ".filter(p -> here || p.runsOut())", replace: ""}
+- {rule: what ran for good under an earlier epoch runs for a while at most, file: wire/Assignment.java, find: ".filter(_ -> before.forGood())", replace: ".filter(_ -> false)"}
+- {rule: what was promised for good was for that epoch, file: core/voting/VotingParticipant.java, find: "same ? lasting : Set.of()", replace: "lasting"}
+- {rule: votes for another epoch permit nothing, file: wire/Assignment.java, find: "holder.filter(h -> h.licence().epoch() == epoch)", replace: "holder"}
+- {rule: a lost letter is no reason to do without votes, file: agents/PeerConnectivity.java, find: "there.filter(t -> now.minus(t).compareTo(ROUND) >= 0).isPresent()", replace: "there.isPresent()"}
+- {rule: a few disturbances in weeks do not add up, file: agents/PeerConnectivity.java, find: "now.minus(before.since()).compareTo(twice) >= 0", replace: "false"}
+- {rule: only who is heard after the loss shows that the nodes are there, file: agents/PeerConnectivity.java, find: ".filter(v -> asked.getOrDefault(v, Duration.ZERO).compareTo(since) >= 0)", replace: ""}

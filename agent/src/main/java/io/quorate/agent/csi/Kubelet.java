@@ -1,0 +1,28 @@
+package io.quorate.agent.csi;
+
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/**
+ * This node's kubelet, as far as its agent has to know of it.
+ *
+ * @param folder its own
+ */
+public record Kubelet(Path folder) {
+
+    /** Whether it runs: then it listens for the plugins of devices, and for who asks what pods have of them. */
+    public boolean answers() {
+        return Stream.of("pod-resources", "device-plugins").anyMatch(f -> answers(folder.resolve(f + "/kubelet.sock")));
+    }
+
+    private static boolean answers(Path socket) {
+        try (var _ = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,332 @@
+package io.quorate.agent.vote;
+
+import io.quorate.core.voting.LeaseHolder;
+import io.quorate.core.voting.Member;
+import io.quorate.wire.Assignment;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.DatagramChannel;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a node does with the others that own the same groups: they ask each other for votes, and answer. It needs no API server
+ * for it, and no operator. What fails or gets lost is asked for again in the next round.
+ */
+public final class VotingService implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(VotingService.class);
+    /** Votes that are written down at the same time. A slow disk must not hold up what needs none. */
+    private static final int WRITERS = 8;
+    /** So long a mark is the last one. */
+    private static final Duration MARK = Duration.ofSeconds(5);
+
+    private final VoterStateStore home;
+    private final Supplier<Duration> uptime;
+    private final DatagramChannel channel;
+    private final InetSocketAddress address;
+    private final Thread listener;
+    private final AtomicLong number = new AtomicLong(new SecureRandom().nextLong());
+    private final long firstMark = new SecureRandom().nextLong();
+    /** The last marks of the others. */
+    private final Map<Member, Long> marks = new ConcurrentHashMap<>();
+    private final Map<String, GroupVoter> votes = new ConcurrentHashMap<>();
+    private final Map<String, Assignment> duties = new ConcurrentHashMap<>();
+    /** Groups that have left this node, and up to when the others wait for them unless they hear of it. */
+    private final Map<String, Duration> left = new ConcurrentHashMap<>();
+    private final VotePacketCodec format = new VotePacketCodec(
+            g -> duty(g).map(d -> d.key().getBytes(StandardCharsets.UTF_8)));
+    private final Set<String> leaving = ConcurrentHashMap.newKeySet();
+    private final ExecutorService leavers = Executors
+            .newSingleThreadExecutor(Thread.ofPlatform().daemon().name("leaving").factory());
+    private final ExecutorService writers = new ThreadPoolExecutor(0, WRITERS, 10, TimeUnit.SECONDS,
+            new SynchronousQueue<>(), Thread.ofPlatform().daemon().name("votes").factory(),
+            new ThreadPoolExecutor.DiscardPolicy());
+
+    /**
+     * @param uptime of this machine
+     * @param address where the other nodes' agents reach this one
+     */
+    public VotingService(VoterStateStore home, Supplier<Duration> uptime, InetSocketAddress address)
+            throws IOException {
+        this.home = home;
+        this.uptime = uptime;
+        home.groups().forEach(this::votes);
+        channel = DatagramChannel.open().bind(address);
+        this.address = (InetSocketAddress) channel.getLocalAddress();
+        listener = Thread.ofPlatform().name("letters").daemon().start(this::listen);
+    }
+
+    /** Who it is, for the others. */
+    public Member self() { return home.self(); }
+
+    public InetSocketAddress address() { return address; }
+
+    /** Why it can't promise anything more. */
+    public Optional<String> trouble() {
+        return home.trouble();
+    }
+
+    /** Whether another process waits to speak for this node. */
+    public boolean followed() throws IOException {
+        return home.followed();
+    }
+
+    /** It is told of a group that lists this node. What is older than what it knows, it has been told late. */
+    public void told(Assignment duty) throws IOException {
+        var known = Math.max(duty(duty.group()).map(Assignment::epoch).orElse(0L),
+                holder(duty.group()).map(h -> h.licence().epoch()).orElse(0L));
+        if (duty.epoch() < known) {
+            return;
+        }
+        if (!duties.containsKey(duty.group())) {
+            votes(duty.group()).begins(duty.epoch());
+        }
+        if (duty.licence().isPresent()) {
+            votes(duty.group()).told(duty.licence().get());
+            left.remove(duty.group());
+        }
+        duties.merge(duty.group(), duty.bound(holder(duty.group())), Assignment::again);
+    }
+
+    /** It promises what it is asked to where nobody has its vote. That may take as long as the disk does. */
+    public void seal() {
+        for (var duty : duties.values()) {
+            try {
+                votes(duty.group()).seal(duty.sealed());
+            } catch (IOException e) {
+                LOG.error("nobody can follow for group {}, as it can't be written down: {}", duty.name(),
+                        e.toString());
+            }
+        }
+    }
+
+    /** It will not be here to ask again: what runs by votes needs some that last, and what does not is to run elsewhere. */
+    public void end(Set<String> running) {
+        running.forEach(g -> votes(g).end(number.incrementAndGet()));
+    }
+
+    /** Whether a group runs here by votes that never run out. */
+    public boolean forGood(String group) {
+        return votes(group).seat().forGood();
+    }
+
+    /** Whether anybody may still want this node's vote for good. */
+    public boolean owes() {
+        return votes.values().stream().anyMatch(v -> v.seat().owes(uptime.get()));
+    }
+
+    /** Who has this node's vote now. */
+    public Optional<Member> vote(String group) {
+        return votes(group).seat().given(uptime.get());
+    }
+
+    /** Groups for which whoever has this node's vote has fallen silent. */
+    public Set<String> unheard() {
+        return votes.entrySet().stream().filter(v -> v.getValue().seat().voter().unheard(uptime.get()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /** The last epoch that it gave its vote for. */
+    public long voted(String group) {
+        return votes(group).seat().voter().word().epoch();
+    }
+
+    /** Up to which epoch nobody will get it any more. */
+    public long sealed(String group) {
+        return votes(group).seat().sealed();
+    }
+
+    /** The group is gone, or goes on without this node. */
+    public void forget(String group) throws IOException {
+        duties.remove(group);
+        left.remove(group);
+        votes.remove(group);
+        home.forget(group);
+    }
+
+    public Optional<Assignment> duty(String group) { return Optional.ofNullable(duties.get(group)); }
+
+    public List<Assignment> duties() { return List.copyOf(duties.values()); }
+
+    /** By what it is to run a group, and the votes that it has. */
+    public Optional<LeaseHolder> holder(String group) {
+        return Optional.ofNullable(votes.get(group)).flatMap(GroupVoter::holder);
+    }
+
+    private GroupVoter votes(String group) {
+        return votes.computeIfAbsent(group, g -> new GroupVoter(g, home, uptime));
+    }
+
+    /** Nothing of the group runs here any more, nor will under this epoch: the others need not wait. No disk holds the caller up. */
+    public void left(String group, long epoch) {
+        var holder = holder(group).filter(h -> !h.over() && h.licence().epoch() <= epoch);
+        if (holder.isPresent() && leaving.add(group)) {
+            leavers.execute(() -> {
+                try {
+                    votes(group).ended(epoch);
+                    left.put(group, uptime.get().plus(holder.get().licence().terms().lock()));
+                } catch (IOException e) {
+                    LOG.error("the others wait for a group that has left, as it can't be written down: {}",
+                            e.toString());
+                } finally {
+                    leaving.remove(group);
+                }
+            });
+        }
+    }
+
+    /** It asks for the votes that it needs, and tells which it needs no more. */
+    public void round() {
+        left.values().removeIf(t -> uptime.get().compareTo(t) >= 0);
+        ask(duties.values(), _ -> true);
+    }
+
+    private void ask(Collection<Assignment> about, Predicate<Member> whom) {
+        var letters = new HashMap<Map.Entry<Member, InetSocketAddress>, List<VoteMessage>>();
+        for (var duty : about) {
+            note(duty).ifPresent(note -> duty.owners().entrySet().stream().filter(o -> whom.test(o.getKey()))
+                    .forEach(owner -> letters.computeIfAbsent(owner, _ -> new ArrayList<>()).add(note)));
+        }
+        letters.forEach((to, notes) -> {
+            if (to.getKey().equals(self())) {
+                // One task, like a letter of another node: there are more groups than writers.
+                writers.execute(() -> notes.forEach(n -> read(self(), n).ifPresent(a -> answered(self(), a, false))));
+            } else {
+                send(to.getValue(), notes, marks.getOrDefault(to.getKey(), 0L));
+            }
+        });
+    }
+
+    private Optional<VoteMessage> note(Assignment duty) {
+        // Where votes do not count it goes on to look who is there: they may count again.
+        return duty.licence().isPresent() || duty.withdrawn() && !duty.pods().isEmpty()
+                ? votes(duty.group()).asks(number.incrementAndGet()).map(a -> duty.withdrawn() ? a.withoutVote() : a)
+                : holder(duty.group()).filter(h -> h.over() && left.containsKey(duty.group()))
+                        .map(h -> new VoteMessage.Over(duty.group(), h.licence().epoch()));
+    }
+
+    private void listen() {
+        var datagram = ByteBuffer.allocate(VotePacketCodec.MOST);
+        while (channel.isOpen()) {
+            try {
+                channel.receive(datagram.clear());
+                format.read(datagram.flip()).ifPresent(this::read);
+            } catch (ClosedChannelException _) {
+                return;
+            } catch (IOException | RuntimeException | OutOfMemoryError e) {
+                // Also where the machine has no room for one more thread: the next letter may be read.
+                LOG.warn("letters: {}", e.toString());
+            }
+        }
+    }
+
+    private long mark() { return firstMark + uptime.get().dividedBy(MARK); }
+
+    /** What never waits for the disk is read at once. */
+    private void read(VotePacket letter) {
+        if (letter.notes().isEmpty()) {
+            return;
+        }
+        var age = mark() - letter.repeats();
+        var fresh = age == 0 || age == 1;
+        var before = fresh ? marks.put(letter.from(), letter.mark()) : Long.valueOf(letter.mark());
+        // After a start it may be any number.
+        var met = before == null || letter.mark() != before && letter.mark() != before + 1;
+        var asked = new ArrayList<VoteMessage>();
+        for (var note : letter.notes()) {
+            switch (note) {
+                case VoteMessage.Asks asks -> asked.add(fresh ? asks : asks.withoutVote());
+                case VoteMessage.Over _ -> asked.add(note);
+                case VoteMessage.Answers answers -> answered(letter.from(), answers, met);
+            }
+        }
+        if (!asked.isEmpty()) {
+            writers.execute(() -> {
+                var answers = new HashMap<InetSocketAddress, List<VoteMessage>>();
+                for (var note : asked) {
+                    var where = duty(note.group()).map(d -> d.owners().get(letter.from()));
+                    where.flatMap(_ -> read(letter.from(), note)).ifPresent(
+                            a -> answers.computeIfAbsent(where.orElseThrow(), _ -> new ArrayList<>()).add(a));
+                }
+                // With the mark of the very letter the other knows that the answer is new, also the first time.
+                answers.forEach((to, notes) -> send(to, notes, letter.mark()));
+            });
+        }
+    }
+
+    /** @param met whether it could not know before that what it was asked is new */
+    private void answered(Member by, VoteMessage.Answers answer, boolean met) {
+        var enough = votes(answer.group()).answered(by, answer);
+        if (enough || met) {
+            ask(duty(answer.group()).stream().toList(), m -> enough || m.equals(by));
+        }
+    }
+
+    /** Returns what is to be answered. */
+    private Optional<VoteMessage.Answers> read(Member from, VoteMessage note) {
+        var own = votes(note.group());
+        try {
+            return switch (note) {
+                case VoteMessage.Asks asks ->
+                    own.answer(from, asks, duty(note.group()).map(Assignment::settled).orElse(Map.of()));
+                case VoteMessage.Over over -> {
+                    own.over(from, over);
+                    yield Optional.empty();
+                }
+                case VoteMessage.Answers _ -> Optional.empty();
+            };
+        } catch (IOException e) {
+            LOG.error("no vote for {}, as it can't be written down: {}", from.node(), e.toString());
+            return Optional.empty();
+        }
+    }
+
+    /** @param repeats the last mark of the other */
+    private void send(InetSocketAddress to, List<VoteMessage> notes, long repeats) {
+        for (var datagram : format.write(new VotePacket(self(), mark(), repeats, notes))) {
+            try {
+                channel.send(datagram, to);
+            } catch (IOException | RuntimeException e) {
+                LOG.debug("nothing reaches {}: {}", to, e.toString());
+            }
+        }
+    }
+
+    /** On return, address and folder are free for who comes next. */
+    @Override
+    public void close() throws IOException {
+        channel.close();
+        writers.shutdown();
+        leavers.shutdown();
+        home.close();
+        try {
+            listener.join();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.quorate.cli;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** The commands. Exit codes: 0 done, 1 refused or not possible, 2 wrongly called. */
+@Command(name = "kubectl quorate", mixinStandardHelpOptions = true, version = "0.2.0", subcommands = {
+        ConfirmStopped.class,
+        CheckInstall.class,
+        CheckUninstall.class,
+        ApplyCrds.class}, description = "What people say to Quorate in their own name; it uses the kubeconfig as kubectl does.")
+public final class CommandLine {
+
+    private static final int PATIENCE_MS = 60_000;
+
+    @Option(names = "--context", scope = ScopeType.INHERIT, paramLabel = "NAME", description = "Context of the kubeconfig. Default: the current one")
+    private String context;
+
+    private CommandLine() {}
+
+    public static void main(String[] args) {
+        System.exit(run(args));
+    }
+
+    /** The exit code. */
+    public static int run(String... args) {
+        // People are told what matters by the commands themselves.
+        Logger.getLogger("").setLevel(Level.SEVERE);
+        return commands().setExecutionExceptionHandler((e, line, _) -> {
+            line.getErr().println(line.getColorScheme().errorText(words(e)));
+            return 1;
+        }).execute(args);
+    }
+
+    static picocli.CommandLine commands() { return new picocli.CommandLine(new CommandLine()); }
+
+    /** As kubectl would connect. In an incident the API server may be slow, and who asks can wait. */
+    KubernetesClient client() {
+        var config = Config.autoConfigure(context);
+        if (context != null && (config.getCurrentContext() == null
+                || !context.equals(config.getCurrentContext().getName()))) {
+            throw new IllegalArgumentException("--context " + context
+                    + ": the kubeconfig has no such context; kubectl config get-contexts tells which it has");
+        }
+        config.setConnectionTimeout(PATIENCE_MS);
+        config.setRequestTimeout(PATIENCE_MS);
+        return new KubernetesClientBuilder().withConfig(config).build();
+    }
+
+    private static String words(Exception e) {
+        return switch (e) {
+            case KubernetesClientException refused when refused.getStatus() != null -> refused.getStatus().getMessage();
+            case KubernetesClientException unanswered when unanswered.getCause() != null ->
+                "the API server does not answer (" + root(unanswered)
+                        + "): kubectl cluster-info says which one it is";
+            default -> e.getMessage();
+        };
+    }
+
+    /** What it began with; what stands around it says only that something went wrong. */
+    private static Throwable root(Throwable e) {
+        return e.getCause() == null ? e : root(e.getCause());
+    }
+}

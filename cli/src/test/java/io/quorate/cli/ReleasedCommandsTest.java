@@ -1,0 +1,43 @@
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fixture.ReleasedSamples;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What released versions told of {@code kubectl quorate}: each file has the help of one command, or of all. */
+class ReleasedCommandsTest {
+
+    private static final Pattern OPTION = Pattern.compile("(?m)^ +(?:-\\w, )?(--[\\w-]+)(=\\S+)?");
+    private static final Pattern PARAMETER = Pattern.compile("(?m)^ {6}([A-Z]+) ");
+    private static final Pattern COMMAND = Pattern.compile("(?m)^  ([a-z][\\w-]+)  ");
+    private static final String ALL = "quorate";
+
+    static List<Path> help() { return ReleasedSamples.files("help/*.txt"); }
+
+    @ParameterizedTest
+    @MethodSource("help")
+    void each_command_is_there_with_its_options(Path file) throws IOException {
+        var told = Files.readString(file);
+        var name = file.getFileName().toString().replace(".txt", "");
+        var all = CommandLine.commands();
+        var command = name.equals(ALL) ? all : all.getSubcommands().get(name);
+
+        assertThat(command).as(name).isNotNull();
+        assertThat(OPTION.matcher(told).results().toList()).isNotEmpty().allSatisfy(option -> assertThat(
+                command.getCommandSpec().findOption(option.group(1))).as(option.group(1)).isNotNull()
+                .returns(option.group(2) == null ? 0 : 1, o -> o.arity().max()));
+        assertThat(command.getCommandSpec().positionalParameters()).extracting(p -> p.paramLabel())
+                .containsExactlyElementsOf(PARAMETER.matcher(told).results().map(p -> p.group(1)).toList());
+        if (name.equals(ALL)) {
+            assertThat(COMMAND.matcher(told).results().map(c -> c.group(1)).toList()).isNotEmpty()
+                    .allSatisfy(c -> assertThat(all.getSubcommands()).containsKey(c));
+        }
+    }
+}

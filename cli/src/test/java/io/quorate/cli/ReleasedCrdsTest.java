@@ -1,0 +1,30 @@
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.quorate.fixture.ReleasedSamples;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** {@code apply-crds} takes the CRDs of released versions for older ones. */
+class ReleasedCrdsTest {
+
+    static List<Path> released() { return ReleasedSamples.files("crds/*.yaml"); }
+
+    @ParameterizedTest
+    @MethodSource("released")
+    void this_versions_crd_knows_all_that_it_knew(Path file) {
+        var before = schema(file);
+        var now = schema(Path.of("../crds").resolve(file.getFileName()));
+
+        assertThat(before.words()).contains("v1alpha1", "v1alpha1 spec");
+        assertThat(before.beyond(now)).isEmpty();
+    }
+
+    private static Schema schema(Path file) {
+        return Schema.of(ReleasedSamples.read(ReleasedSamples.tree(file), CustomResourceDefinition.class));
+    }
+}

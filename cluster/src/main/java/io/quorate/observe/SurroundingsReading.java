@@ -1,0 +1,69 @@
+package io.quorate.observe;
+
+import io.quorate.api.v1alpha1.Relocation;
+import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.core.record.GroupRecord;
+import io.quorate.core.spec.Declaration;
+import io.quorate.core.state.AgentObservations;
+import io.quorate.core.state.ObservedNode;
+import io.quorate.core.state.Surroundings;
+import io.quorate.core.state.Surroundings.Readiness;
+import io.quorate.observe.policy.Declarations;
+import io.quorate.observe.policy.Expressions;
+import io.quorate.observe.workload.ObjectReading;
+import io.quorate.port.Api;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads what a group depends on beyond its own nodes and pods; a group that declares no such thing costs no read. */
+final class SurroundingsReading {
+
+    private final ObjectReading objects;
+    private final OtherGroups others;
+    private final Rivals rivals;
+
+    SurroundingsReading(Api api) {
+        this.objects = new ObjectReading(api);
+        this.others = new OtherGroups(api);
+        this.rivals = new Rivals(api);
+    }
+
+    Surroundings of(ResourceGroup group, Declaration declared, GroupRecord record, Collection<ObservedNode> nodes,
+            List<Relocation> asked, AgentObservations testimony, Set<String> shared, Optional<String> refusing,
+            Instant now) {
+        var readiness = new HashMap<String, Readiness>();
+        var wrong = objects(group, readiness, record.finished());
+        return new Surroundings(readiness, Map.of(), Declarations.window(group, now),
+                others.of(declared, nodes), rivals.of(declared, record, nodes, now),
+                asked.stream().map(RelocationReading::sight).toList(), testimony, shared, wrong, refusing);
+    }
+
+    /**
+     * Fills in how ready each object is; returns what is wrong with the first expression that nothing can meet.
+     *
+     * @param finished by resource, the Job that has been ready
+     */
+    private Optional<String> objects(ResourceGroup group, Map<String, Readiness> readiness,
+            Map<String, String> finished) {
+        Optional<String> wrong = Optional.empty();
+        for (var resource : Optional.ofNullable(group.getSpec().resources()).orElse(List.of())) {
+            var job = Optional.ofNullable(finished.get(resource.name()));
+            try {
+                if (resource.ref() != null) {
+                    readiness.put(resource.name(), objects.of(group.getMetadata().getNamespace(), resource, job));
+                }
+            } catch (Expressions.Invalid e) {
+                var why = "spec.resources[" + resource.name() + "].readiness.expression cannot be evaluated: "
+                        + e.getMessage() + "; correct it: what comes after " + resource.name() + " waits";
+                readiness.put(resource.name(), new Readiness(false, why, job));
+                wrong = wrong.or(() -> Optional.of(why));
+            }
+        }
+        return wrong;
+    }
+}

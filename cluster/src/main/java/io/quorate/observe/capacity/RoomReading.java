@@ -1,0 +1,118 @@
+package io.quorate.observe.capacity;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeSelector;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimVolumeSource;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.quorate.core.record.NodeRecord;
+import io.quorate.core.spec.Declaration;
+import io.quorate.core.spec.FailoverPolicy;
+import io.quorate.core.state.ObservedNode;
+import io.quorate.observe.workload.PodRequests;
+import io.quorate.port.Api;
+import io.quorate.port.objects.ClaimedVolumes;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * What owners have for a group: room, and nothing that keeps its pods off. The pods of an owner are listed only for a
+ * group that asks for something, or that goes where the load is least; a group that does neither costs no read.
+ */
+public final class RoomReading {
+
+    private static final long ALL = 1000;
+
+    private final Api api;
+    private final NodeLoads loads;
+
+    public RoomReading(Api api, LongSupplier nanoTime, LongSupplier asked) {
+        this.api = api;
+        loads = new NodeLoads(api, nanoTime, asked);
+    }
+
+    /** What one group asks for, wherever it may go. */
+    public final class Seeker {
+
+        private final Declaration declared;
+        private final List<Pod> pods;
+        private final Set<String> asked = new TreeSet<>();
+        private final List<PersistentVolumeClaim> claims;
+        private final Map<String, NodeSelector> volumes;
+        /** Pods below it would be evicted for the group's. */
+        private final int priority;
+
+        private Seeker(Declaration declared, List<Pod> pods) {
+            this.declared = declared;
+            this.pods = pods;
+            pods.forEach(p -> asked.addAll(PodRequests.of(p).keySet()));
+            claims = claims(pods);
+            volumes = volumes(claims);
+            priority = pods.stream().anyMatch(p -> "Never".equals(p.getSpec().getPreemptionPolicy()))
+                    ? Integer.MIN_VALUE
+                    : pods.stream().mapToInt(NodeLoads::priority).min().orElse(Integer.MIN_VALUE);
+        }
+
+        /** What the node has for it. */
+        public ObservedNode.Room on(Node node, Optional<NodeRecord> record) {
+            var barriers = Stream.concat(Barriers.of(node, pods, volumes).stream(), Barriers.promised(node, claims))
+                    .toList();
+            var taints = Barriers.taints(node, pods);
+            if (asked.isEmpty() && declared.failover().kind() != FailoverPolicy.Kind.LEAST_LOADED) {
+                return new ObservedNode.Room(Map.of(), 0, barriers, taints);
+            }
+            var all = PodRequests.thousandths(node.getStatus() == null ? null : node.getStatus().getAllocatable());
+            var used = used(node.getMetadata().getName(), record);
+            var free = new TreeMap<String, Long>();
+            asked.forEach(what -> free.put(what,
+                    Math.max(0, all.getOrDefault(what, 0L) - used.getOrDefault(what, 0L))));
+            return new ObservedNode.Room(free, load(all, used), barriers, taints);
+        }
+
+        /** What everybody else counts on there: groups what was allotted to them, or what their pods ask if more. */
+        private Map<String, Long> used(String node, Optional<NodeRecord> record) {
+            var groups = new HashMap<String, Map<String, Long>>();
+            record.map(NodeRecord::allocations).orElse(List.of()).stream()
+                    .filter(a -> !a.groupUid().equals(declared.uid()))
+                    .forEach(a -> groups.put(a.group(), a.requests()));
+            var bound = new HashMap<String, Map<String, Long>>();
+            loads.of(node).stream().filter(l -> !l.group().equals(declared.key()))
+                    .filter(l -> !l.group().isEmpty() || l.priority() >= priority)
+                    .forEach(l -> bound.merge(l.group(), l.requests(), PodRequests::together));
+            groups.forEach((group, allotted) -> bound.merge(group, allotted, PodRequests::larger));
+            return bound.values().stream().reduce(Map.of(), PodRequests::together);
+        }
+    }
+
+    /** @param pods of the group, whichever may yet run */
+    public Seeker of(Declaration declared, List<Pod> pods) {
+        return new Seeker(declared, pods.stream().filter(p -> p.getMetadata().getDeletionTimestamp() == null).toList());
+    }
+
+    private static int load(Map<String, Long> all, Map<String, Long> used) {
+        return Stream.of("cpu", "memory").filter(what -> all.getOrDefault(what, 0L) > 0)
+                .mapToInt(what -> (int) Math.min(ALL, ALL * (double) used.getOrDefault(what, 0L) / all.get(what)))
+                .max().orElse(0);
+    }
+
+    private List<PersistentVolumeClaim> claims(List<Pod> pods) {
+        return pods.stream().flatMap(pod -> ClaimedVolumes.claims(api, pod)).toList();
+    }
+
+    /** Where the volumes can be reached from; one that is not there yet, or from everywhere, is no barrier. */
+    private Map<String, NodeSelector> volumes(List<PersistentVolumeClaim> claims) {
+        var volumes = new TreeMap<String, NodeSelector>();
+        ClaimedVolumes.volumes(api, claims.stream())
+                .forEach(volume -> Optional.ofNullable(volume.getSpec().getNodeAffinity()).map(a -> a.getRequired())
+                        .ifPresent(from -> volumes.put(volume.getMetadata().getName(), from)));
+        return volumes;
+    }
+}

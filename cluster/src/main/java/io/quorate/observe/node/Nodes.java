@@ -1,0 +1,79 @@
+package io.quorate.observe.node;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.quorate.api.v1alpha1.FencingMethod;
+import io.quorate.api.v1alpha1.NodeFence;
+import io.quorate.core.record.Machine;
+import io.quorate.core.record.NodeRecord;
+import io.quorate.core.state.Heartbeat;
+import io.quorate.core.state.ObservedNode;
+import io.quorate.core.state.OutOfService;
+import io.quorate.observe.heartbeat.Heartbeats;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Reads Nodes. */
+public final class Nodes {
+
+    /** Key of the taint that says that a node is off. */
+    public static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
+    /** Value of the taint where Quorate set it itself: no evidence, but a consequence of it. */
+    public static final String OWN = "quorate";
+
+    private Nodes() {}
+
+    public static ObservedNode of(String name, Optional<Node> found, Heartbeats heartbeats, long askedAt,
+            List<NodeFence> fences, List<FencingMethod> methods, Optional<String> remediation,
+            Optional<NodeRecord> record, ObservedNode.Room room) {
+        var boot = found.map(n -> machine(n).bootId());
+        var sights = fences.stream().map(f -> Fences.sight(f, boot, heartbeats)).toList();
+        var fencer = Fences.fencer(found, methods, fences);
+        if (found.isEmpty()) {
+            return new ObservedNode(name, false, new Machine("", "", "", "", ""), new Heartbeat.Unproven(Duration.ZERO),
+                    false, heartbeats.notReadyFor(name, true, askedAt), false, Optional.empty(), OutOfService.ABSENT,
+                    room, sights, fencer, record);
+        }
+        var node = found.get();
+        var ready = ready(node);
+        return new ObservedNode(name, true, machine(node), heartbeats.of(name), ready,
+                heartbeats.notReadyFor(name, ready, askedAt),
+                Boolean.TRUE.equals(node.getSpec().getUnschedulable()), remediation,
+                outOfService(name, node, heartbeats, record), room, sights, fencer, record);
+    }
+
+    /** Whether the node says of itself that it is Ready. */
+    public static boolean ready(Node node) {
+        return node.getStatus() != null && node.getStatus().getConditions().stream()
+                .anyMatch(c -> c.getType().equals("Ready") && "True".equals(c.getStatus()));
+    }
+
+    /** Which machine it is, and in which boot. */
+    public static Machine machine(Node node) {
+        var info = node.getStatus() == null ? null : node.getStatus().getNodeInfo();
+        return new Machine(node.getMetadata().getUid(), info == null ? "" : text(info.getSystemUUID()),
+                info == null ? "" : text(info.getMachineID()), text(node.getSpec().getProviderID()),
+                info == null ? "" : text(info.getBootID()));
+    }
+
+    /** Whether the node carries the out-of-service taint, Quorate's own or somebody else's. */
+    static boolean outOfService(Node node, boolean own) {
+        return node.getSpec().getTaints().stream()
+                .anyMatch(t -> t.getKey().equals(OUT_OF_SERVICE) && own == OWN.equals(t.getValue()));
+    }
+
+    private static String text(String value) { return Objects.requireNonNullElse(value, ""); }
+
+    private static OutOfService outOfService(String name, Node node, Heartbeats heartbeats,
+            Optional<NodeRecord> record) {
+        var tainted = outOfService(node, false);
+        var renewed = heartbeats.renewedUnderTaint(name, tainted);
+        if (!tainted) {
+            return outOfService(node, true) ? OutOfService.OWN : OutOfService.ABSENT;
+        }
+        // Noted in the record so that it outlives this process.
+        var noted = record.map(NodeRecord::contradictedBoot).filter(boot -> !boot.isEmpty()).isPresent();
+        return renewed || noted ? OutOfService.CONTRADICTED : OutOfService.UNCONTRADICTED;
+    }
+}

@@ -1,0 +1,135 @@
+package io.quorate.observe.workload;
+
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.quorate.api.v1alpha1.Names;
+import io.quorate.port.Api;
+import io.quorate.port.ApiException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Whether a new pod with the group label is put behind the gate: asked by a dry run for each namespace, and again some
+ * minutes after the gate was seen, as policies are taken away too. Without the gate a pod that its controller makes anew
+ * would start beside its predecessor.
+ */
+public final class GateCheck {
+
+    /** One question for each namespace in this time, however many groups are looked at. */
+    private static final Duration KNOWN = Duration.ofMinutes(5);
+    /** A webhook that hangs is not waited for by each group, each time. */
+    private static final Duration AGAIN = Duration.ofSeconds(10);
+    private static final String PROBE = "quorate-gate-check";
+    /** Not refused by the chart's policy, so that quotas and webhooks see it. */
+    private static final String NEXT = "quorate-next-pod";
+    /**
+     * By which the chart's policy of this name refuses the probe if it wears the gate: that answer comes before quotas
+     * and webhooks, for whose sake the dry run might fail.
+     */
+    private static final String SHOWN = "quorate-gate-check: the gate quorate.io/quorum is put on new pods";
+    /** The chart's webhook, which puts on the gate before 1.36: while it fails, no pod gets past it. */
+    private static final String WEBHOOK = "gate.quorate.io";
+    /** A webhook that knows no dry run, a quota or a policy, a pod of that name, a pod that some admission does not like. */
+    private static final Set<Integer> REFUSALS = Set.of(400, 403, 409, 422);
+
+    /** As the strictest of the pod security standards wants it. */
+    private static final PodSpec HARMLESS = new PodSpecBuilder().withNewSecurityContext().withRunAsNonRoot(true)
+            .withNewSeccompProfile().withType("RuntimeDefault").endSeccompProfile().endSecurityContext()
+            .addNewContainer().withName("none").withImage("none").withNewSecurityContext()
+            .withAllowPrivilegeEscalation(false).withNewCapabilities().withDrop("ALL").endCapabilities()
+            .endSecurityContext().endContainer().build();
+
+    private final Api api;
+    private final LongSupplier nanoTime;
+    /** Whether a pod is taken, by namespace. */
+    private final Map<String, Told> taken = new ConcurrentHashMap<>();
+    /** When the gate was last asked for and found, by namespace. */
+    private final Map<String, Told> shown = new ConcurrentHashMap<>();
+    /** By question and namespace: of many groups that are looked at together one asks, and the others wait for the answer. */
+    private final Map<String, Object> turns = new ConcurrentHashMap<>();
+
+    /** @param wrong what was found, if anything */
+    private record Told(long at, Optional<String> wrong) {}
+
+    public GateCheck(Api api, LongSupplier nanoTime) {
+        this.api = api;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Why new pods of the namespace may come without the gate; empty only where it was seen on one, now or lately. */
+    public Optional<String> missing(String namespace) {
+        return unlessLately(shown, PROBE, namespace, () -> ask(namespace, shown.containsKey(namespace)));
+    }
+
+    /** @param told what is known of that question, by namespace */
+    private Optional<String> unlessLately(Map<String, Told> told, String question, String namespace,
+            Supplier<Optional<String>> ask) {
+        synchronized (turns.computeIfAbsent(question + " " + namespace, _ -> new Object())) {
+            var last = told.get(namespace);
+            if (last != null && nanoTime.getAsLong() - last.at() < (last.wrong().isEmpty() ? KNOWN : AGAIN).toNanos()) {
+                return last.wrong();
+            }
+            var wrong = ask.get();
+            if (wrong.isEmpty() || question.equals(NEXT)) {
+                told.put(namespace, new Told(nanoTime.getAsLong(), wrong));
+            }
+            return wrong;
+        }
+    }
+
+    /** What takes no new pod of the namespace, be it gated or not: a webhook that fails. Asked as often as the gate. */
+    public Optional<String> refusing(String namespace) {
+        return unlessLately(taken, NEXT, namespace, () -> {
+            try {
+                api.createDryRun(probe(namespace, NEXT));
+                return Optional.empty();
+            } catch (ApiException e) {
+                // A quota or a policy may mind the dry run, and take the pod that follows the one that runs.
+                return Optional.of(e.getMessage()).filter(_ -> failed(e));
+            }
+        });
+    }
+
+    /** @param seen whether the gate was there when it was asked for last */
+    private Optional<String> ask(String namespace, boolean seen) {
+        try {
+            var gated = api.createDryRun(probe(namespace, PROBE)).getSpec().getSchedulingGates().stream()
+                    .anyMatch(g -> g.getName().equals(Names.GATE));
+            return gated
+                    ? Optional.empty()
+                    : Optional.of("new pods in namespace " + namespace + " are not put behind the gate " + Names.GATE
+                            + ": quorate-gate is missing or does not match; install the chart again");
+        } catch (ApiException e) {
+            // A webhook that died with a lost node must not keep its groups from leaving it.
+            if (!REFUSALS.contains(e.code()) && !failed(e)) {
+                throw e;
+            }
+            return e.getMessage().contains(SHOWN) || failed(e) && (seen || e.getMessage().contains(WEBHOOK))
+                    ? Optional.empty()
+                    : Optional.of("whether new pods in namespace " + namespace + " are put behind the gate "
+                            + Names.GATE + " cannot be told, the dry run of pod " + PROBE + " was refused: "
+                            + e.getMessage() + "; let it pass, or install the chart again");
+        }
+    }
+
+    /** A webhook, that is: while it hangs, the API server may not answer in time. */
+    private static boolean failed(ApiException e) {
+        return e.code() >= HttpURLConnection.HTTP_INTERNAL_ERROR || e.code() <= 0;
+    }
+
+    private static Pod probe(String namespace, String name) {
+        var probe = new Pod();
+        probe.setMetadata(new ObjectMetaBuilder().withNamespace(namespace).withName(name)
+                .addToLabels(Names.GROUP_LABEL, PROBE).build());
+        probe.setSpec(HARMLESS);
+        return probe;
+    }
+}

@@ -1,0 +1,27 @@
+package io.quorate.port.objects;
+
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimVolumeSource;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.quorate.port.Api;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** From a pod to the volumes that it claims, as far as they are there. */
+public final class ClaimedVolumes {
+
+    private ClaimedVolumes() {}
+
+    public static Stream<PersistentVolumeClaim> claims(Api api, Pod pod) {
+        return pod.getSpec().getVolumes().stream().map(Volume::getPersistentVolumeClaim).filter(Objects::nonNull)
+                .map(PersistentVolumeClaimVolumeSource::getClaimName)
+                .flatMap(c -> api.persistentVolumeClaim(pod.getMetadata().getNamespace(), c).stream());
+    }
+
+    public static Stream<PersistentVolume> volumes(Api api, Stream<PersistentVolumeClaim> claims) {
+        return claims.map(c -> c.getSpec().getVolumeName()).filter(Objects::nonNull)
+                .flatMap(v -> api.persistentVolume(v).stream());
+    }
+}

@@ -1,0 +1,31 @@
+package io.quorate.record;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.quorate.json.Json;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The Jobs that have done their work, as an annotation of the group's record: earlier versions refuse a key that they do not know. */
+final class FinishedFormat {
+
+    static final String ANNOTATION = "quorate.io/finished";
+
+    private FinishedFormat() {}
+
+    static String write(Map<String, String> jobs) { return Json.write(new TreeMap<>(jobs)); }
+
+    /** @throws UnreadableRecord naming the annotation, and what is wrong with it */
+    static Map<String, String> read(String text) {
+        try {
+            var jobs = Json.read(text, new TypeReference<Map<String, String>>() {
+            });
+            if (jobs == null || jobs.containsValue(null)) {
+                throw UnreadableRecord.annotation(ANNOTATION, text, "the name of a Job is missing");
+            }
+            return jobs;
+        } catch (JsonProcessingException e) {
+            throw UnreadableRecord.annotation(ANNOTATION, text, Json.words(e));
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.quorate.observe.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
+import io.quorate.fixture.Manifests;
+import io.quorate.port.client.KubernetesApi;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@EnableKubernetesMockClient(crud = true, https = false)
+class SharedVolumesTest {
+
+    KubernetesClient client;
+
+    /** As the operator knows the pod: of volumes that are its own nothing is kept. */
+    private boolean shared(String volume) {
+        client.resource(Manifests.read("""
+                apiVersion: v1
+                kind: Pod
+                metadata: {namespace: shop, name: db-0, uid: u1, labels: {app: db}}
+                spec: {nodeName: w1, containers: [{name: db}], volumes: [{name: data, %s}]}
+                """.formatted(volume), Pod.class)).create();
+        var api = new KubernetesApi(client, "quorate-system");
+        return !SharedVolumes.of(api, api.podsWithLabels("shop", Map.of("app", "db"))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            emptyDir: {}                                                     | false
+            configMap: {name: db}                                            | false
+            'hostPath: {path: /data}'                                        | false
+            'csi: {driver: secrets.example.com, readOnly: true}'             | false
+            'csi: {driver: files.example.com}'                               | true
+            'nfs: {server: nas, path: /}'                                    | true
+            'iscsi: {targetPortal: san, iqn: x, lun: 0}'                     | true
+            """)
+    void a_volume_that_the_pod_names_itself(String volume, boolean shared) {
+        assertThat(shared(volume)).isEqualTo(shared);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ReadWriteOnce    | 'csi: {driver: disk.example.com, volumeHandle: v}'  | false
+            ReadWriteOncePod | 'csi: {driver: disk.example.com, volumeHandle: v}'  | false
+            ReadWriteMany    | 'csi: {driver: disk.example.com, volumeHandle: v}'  | true
+            ReadWriteOnce    | 'csi: {driver: files.example.com, volumeHandle: v}' | true
+            ReadWriteOnce    | 'csi: {driver: unknown.example.com, volumeHandle: v}' | true
+            ReadWriteOnce    | 'nfs: {server: nas, path: /}'                       | true
+            ReadWriteOnce    | 'local: {path: /data}'                              | false
+            """)
+    void a_volume_that_the_pod_claims(String mode, String source, boolean shared) {
+        attached("csi-964e509f1603063fd701b90fb34bdff3ceba797077c1304e588bb18f8dc5ac69",
+                "external-attacher/disk-example-com");
+        attached("csi-90b94ce40b34a80e4d3f37046b0bce5c5a63e98250c27f6c728cf01e5bef886c");
+        client.resource(Manifests.read("""
+                apiVersion: v1
+                kind: PersistentVolume
+                metadata: {name: disk}
+                spec: {accessModes: [%s], %s}
+                """.formatted(mode, source), PersistentVolume.class)).create();
+        client.resource(Manifests.read("""
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {namespace: shop, name: data}
+                spec: {volumeName: disk}
+                """, PersistentVolumeClaim.class)).create();
+
+        assertThat(shared("persistentVolumeClaim: {claimName: data}")).isEqualTo(shared);
+    }
+
+    @Test
+    void of_a_claim_that_is_gone_nobody_knows() {
+        assertThat(shared("persistentVolumeClaim: {claimName: gone}")).isTrue();
+    }
+
+    private void attached(String attachment, String... finalizers) {
+        client.resource(Manifests.read("""
+                apiVersion: storage.k8s.io/v1
+                kind: VolumeAttachment
+                metadata: {name: %s, finalizers: [%s]}
+                """.formatted(attachment, String.join(", ", finalizers)), VolumeAttachment.class)).create();
+    }
+}

@@ -1,0 +1,22 @@
+package io.quorate.port.objects;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.quorate.api.v1alpha1.FencingMethod;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class OperatorScopeTest {
+
+    @Test
+    void what_names_another_operator_is_left_to_it() {
+        var method = new FencingMethod();
+        method.setMetadata(new ObjectMeta());
+        assertThat(OperatorScope.by("quorate-system", method)).isTrue();
+
+        method.getMetadata().setLabels(Map.of("quorate.io/operator", "quorate-system"));
+        assertThat(OperatorScope.by("quorate-system", method)).isTrue();
+        assertThat(OperatorScope.by("elsewhere", method)).isFalse();
+    }
+}

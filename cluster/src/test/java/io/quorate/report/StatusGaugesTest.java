@@ -1,0 +1,101 @@
+package io.quorate.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.quorate.api.v1alpha1.FencingMethod;
+import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.fixture.Manifests;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class StatusGaugesTest {
+
+    private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    private final StatusGauges gauges = new StatusGauges(registry);
+
+    private static ResourceGroup group(String name, int online, String... conditions) {
+        return Manifests.read("""
+                apiVersion: quorate.io/v1alpha1
+                kind: ResourceGroup
+                metadata: {namespace: shop, name: %s}
+                spec: {nodes: [w1, w2, w3]}
+                status:
+                  quorum: {rule: Majority, online: %d, of: 3, needed: 2, margin: %d, summary: %d/3}
+                  conditions: [%s]
+                """.formatted(name, online, Math.max(0, online - 2), online, List.of(conditions).stream()
+                .map(c -> "{type: %s, status: '%s', reason: %s}".formatted((Object[]) c.split(" ")))
+                .collect(Collectors.joining(", "))), ResourceGroup.class);
+    }
+
+    private static ResourceGroup fine(String name) {
+        return group(name, 3, "Ready True Active", "Quorate True Majority", "Active True InstancesReady",
+                "Stalled False Working", "ReadyToFailOver True SuccessorReady");
+    }
+
+    private List<String> shown() {
+        return registry.getMeters().stream()
+                .map(m -> m.getId().getName() + m.getId().getTags().stream().map(t -> " " + t.getValue())
+                        .collect(Collectors.joining()) + " = " + value(m))
+                .sorted().toList();
+    }
+
+    private static int value(Meter meter) { return (int) meter.measure().iterator().next().getValue(); }
+
+    @Test
+    void a_group_is_named_only_while_something_is_wrong_with_it() {
+        gauges.show(List.of(fine("a"), fine("b"), group("db", 2, "Ready False FenceNeeded", "Quorate True Majority",
+                "Active Unknown NodeSilent", "Stalled True FenceNeeded", "ReadyToFailOver False NoMargin")), List.of());
+
+        assertThat(shown()).containsExactly(
+                "quorate.group.problem Ready db shop FenceNeeded = 1",
+                "quorate.group.problem Stalled db shop FenceNeeded = 1",
+                "quorate.group.spare.owners db shop = 0",
+                "quorate.groups False FenceNeeded = 1",
+                "quorate.groups True Active = 2");
+
+        gauges.show(List.of(fine("a"), fine("db")), List.of());
+
+        assertThat(shown()).containsExactly("quorate.groups True Active = 2");
+    }
+
+    @Test
+    void one_that_was_not_looked_at_yet_is_counted() {
+        var unseen = fine("a");
+        unseen.setStatus(null);
+
+        gauges.show(List.of(unseen), List.of());
+
+        assertThat(shown()).containsExactly("quorate.groups Unknown  = 1");
+    }
+
+    @Test
+    void a_group_that_runs_and_could_not_move_is_a_problem_and_one_that_is_stopped_is_none() {
+        gauges.show(List.of(
+                group("db", 3, "Ready True Active", "Active True InstancesReady", "ReadyToFailOver False NoFencing"),
+                group("off", 3, "Ready True Stopped", "Active False Stopped", "ReadyToFailOver False NotActive")),
+                List.of());
+
+        assertThat(shown()).contains("quorate.group.problem ReadyToFailOver db shop NoFencing = 1")
+                .noneMatch(s -> s.contains(" off "));
+    }
+
+    @Test
+    void a_fencing_method_is_usable_once_it_says_so() {
+        var method = """
+                apiVersion: quorate.io/v1alpha1
+                kind: FencingMethod
+                metadata: {name: %s}
+                spec: {type: Person}
+                """;
+        gauges.show(List.of(), List.of(
+                Manifests.read(method.formatted("ipmi") + "status: {conditions: [{type: Ready, status: 'True'}]}",
+                        FencingMethod.class),
+                Manifests.read(method.formatted("new"), FencingMethod.class)));
+
+        assertThat(shown()).containsExactly("quorate.fencing.method.ready ipmi = 1",
+                "quorate.fencing.method.ready new = 0");
+    }
+}

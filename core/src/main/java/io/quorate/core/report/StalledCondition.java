@@ -1,0 +1,261 @@
+package io.quorate.core.report;
+
+import io.quorate.core.owners.DeletedOwners;
+import io.quorate.core.owners.FailureBackoff;
+import io.quorate.core.owners.Owner;
+import io.quorate.core.owners.Situation;
+import io.quorate.core.owners.Succession;
+import io.quorate.core.owners.Unsatisfiable;
+import io.quorate.core.proof.Fencing;
+import io.quorate.core.proof.Remedies;
+import io.quorate.core.record.Claim;
+import io.quorate.core.record.Evidence;
+import io.quorate.core.record.Instance;
+import io.quorate.core.record.Lists;
+import io.quorate.core.record.ReleaseReason;
+import io.quorate.core.record.Workload;
+import io.quorate.core.report.Report.Doubt;
+import io.quorate.core.rules.Failover;
+import io.quorate.core.rules.NextPod;
+import io.quorate.core.rules.OwnerChange;
+import io.quorate.core.rules.StartBlockers;
+import io.quorate.core.rules.Stopping;
+import io.quorate.core.rules.WorkloadFailure;
+import io.quorate.core.spec.Declaration;
+import io.quorate.core.state.ObservedFence;
+import io.quorate.core.state.ObservedNode;
+import io.quorate.core.state.ObservedPod;
+import io.quorate.core.state.OutOfService;
+import io.quorate.core.state.Recorded;
+import io.quorate.core.state.Surroundings;
+import io.quorate.core.step.Refusal;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Where a person is needed, and for what; the gravest first. */
+final class StalledCondition {
+
+    static final String INVALID_EXPRESSION = "InvalidExpression";
+    private static final String WHAT = "Stalled";
+    private static final String AVOIDED = "Avoided";
+
+    private static final Set<String> ENDS = Set.of("NotWithGroup", "GroupIsThere", "NotReady", "FailoverNever");
+
+    private StalledCondition() {}
+
+    static Optional<Refusal> of(Situation s, List<Doubt> doubts) {
+        if (s.state().recorded() instanceof Recorded.Unreadable(String why)) {
+            return refuse("RecordUnreadable", why);
+        }
+        if (s.contradictory() && several(s)) {
+            return refuse("Contradiction",
+                    "several instances may be running and nothing says which is right: "
+                            + Remedies.names(s.record().unsettled()) + "; stop all but one: kubectl -n "
+                            + s.declared().namespace() + " delete pod NAME");
+        }
+        if (!s.declared().deleting() && misplaced(s)) {
+            return refuse("Contradiction",
+                    Remedies.names(s.record().unsettled().stream().filter(Instance::ungated).toList())
+                            + " never passed the gate and may run where the group may not; delete: kubectl -n "
+                            + s.declared().namespace() + " delete pod NAME");
+        }
+        if (!s.declared().deleting()) {
+            var problems = new ArrayList<String>();
+            for (var workload : s.state().workloads().values()) {
+                if (workload instanceof Workload.Invalid(List<String> all)) {
+                    problems.addAll(all);
+                }
+            }
+            if (!problems.isEmpty()) {
+                return refuse("InvalidWorkload", problems.stream().sorted().collect(Collectors.joining("; ")));
+            }
+        }
+        return expression(s).or(() -> pending(s)).or(() -> gone(s)).or(() -> fence(s, doubts)).or(() -> lost(s))
+                .or(() -> unnamed(s))
+                .or(() -> refused(s)).or(() -> unplaced(s))
+                .or(() -> avoided(s))
+                .or(() -> window(s))
+                .or(() -> constraints(s));
+    }
+
+    /** Whether a person has to stop more than one; if not, what is missing is proof. */
+    private static boolean several(Situation s) {
+        return s.record().unsettled().stream()
+                .filter(i -> s.pod(i).filter(p -> !p.deleted() && !Stopping.due(s, i, p)).isPresent()).count() > 1;
+    }
+
+    private static Optional<Refusal> expression(Situation s) {
+        return s.declared().deleting()
+                ? Optional.empty()
+                : s.state().surroundings().wrong().flatMap(why -> refuse(INVALID_EXPRESSION, why));
+    }
+
+    /** What runs on is of no resource in the spec, and a pod waits for it at the gate, or it was to be adopted. */
+    private static Optional<Refusal> unnamed(Situation s) {
+        return s.declared().deleting() || s.candidates().isEmpty() && s.record().unsettled(Instance::ungated).isEmpty()
+                ? Optional.empty()
+                : StartBlockers.undeclared(s).filter(r -> r.reason().equals(StartBlockers.UNKNOWN_RESOURCE))
+                        .flatMap(r -> refuse(r.reason(), r.message()));
+    }
+
+    /** The group does not run, and could not be started before its list of owners is put right. */
+    private static Optional<Refusal> pending(Situation s) {
+        if (!OwnerChange.pending(s) || s.contradictory()) {
+            return Optional.empty();
+        }
+        var runs = s.record().held().map(c -> s.state().node(c.node())).filter(n -> Failover.due(s, n).isEmpty()
+                && WorkloadFailure.of(s, n.name()).isEmpty()).isPresent()
+                && !Lists.any(s.declared().workloads(), r -> !Lists.any(s.record().unsettled(r.name()),
+                        i -> s.pod(i).filter(p -> !p.gate() && !p.deleted()).isPresent()));
+        return runs || !s.quorum().yes() ? Optional.empty() : StartBlockers.refusal(s).filter(OwnerChange::keeps);
+    }
+
+    /** Found where the group cannot adopt it: not on an owner, or not alone. */
+    private static boolean misplaced(Situation s) {
+        var unsettled = s.record().unsettled();
+        return Lists.any(unsettled, i -> i.ungated() && s.pod(i).filter(p -> !p.deleted()).isPresent()
+                && (!i.node().isEmpty() && !s.list().contains(i.node())
+                        || unsettled.stream().anyMatch(o -> !o.equals(i) && (!o.ungated() || !o.node().equals(i.node())
+                                || o.resource().equals(i.resource())))
+                        || s.pod(i).filter(ObservedPod::terminal).isPresent()));
+    }
+
+    private static Optional<Refusal> fence(Situation s, List<Doubt> doubts) {
+        if (doubts.isEmpty()) {
+            return Optional.empty();
+        }
+        var lost = doubts.stream().map(Doubt::instance)
+                // What no node has taken yet needs no proof but its deletion.
+                .filter(i -> !s.revocable(i))
+                .filter(i -> s.pod(i).isEmpty() || s.lost(i.node()) || s.replaced(i)
+                        || Fencing.overdue(s, i))
+                .filter(i -> s.node(i.node()).filter(n -> n.fencer() != ObservedNode.Fencer.PERSON
+                        && Fencing.underWay(s, n, i)).isEmpty())
+                .filter(i -> s.replaced(i) || unknown(s, i) || s.node(i.node()).filter(n -> helped(s, i, n)).isEmpty())
+                .toList();
+        var waits = s.declared().run() == Declaration.Run.PAUSED || !s.quorum().yes();
+        return lost.isEmpty() || waits && !s.declared().deleting()
+                ? Optional.empty()
+                : refuse("FenceNeeded", Conditions.doubted(s, doubts) + " " + remedies(s, lost));
+    }
+
+    /** The group's node is lost, and nothing could follow before somebody changes something. */
+    private static Optional<Refusal> lost(Situation s) {
+        return s.record().held().map(Claim::node).filter(s::lost).flatMap(n -> Failover.refusal(s)
+                .filter(Refusal::lasting).filter(r -> !r.reason().equals(StartBlockers.NO_OWNER) || !endsByItself(s))
+                .flatMap(r -> refuse(r.reason(),
+                        n + " is lost, and the group cannot start elsewhere: " + r.message())));
+    }
+
+    /** Another group moves, a node comes up or serves again, or the group is to wait for its node. */
+    private static boolean endsByItself(Situation s) {
+        return Lists.any(s.owners(), o -> o.takeOver() == Owner.TakeOver.DELAYED || ENDS.contains(o.reason())
+                || s.node(o.node()).filter(n -> n.outOfService() == OutOfService.OWN && !n.outlivedFence())
+                        .isPresent());
+    }
+
+    /** One for each node: what helps one instance there helps the others. */
+    private static String remedies(Situation s, List<Instance> lost) {
+        var nodes = new HashSet<String>();
+        return lost.stream().filter(i -> nodes.add(i.node())).map(i -> Remedies.remedy(s, i))
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Found where no machine was known any more: none can be fenced. */
+    private static boolean unknown(Situation s, Instance instance) {
+        return instance.machine().bootId().isEmpty()
+                && s.node(instance.node()).filter(ObservedNode::exists).isEmpty();
+    }
+
+    /** Whether proof is under way without a person; nothing is proven of what nobody deletes. */
+    private static boolean helped(Situation s, Instance instance, ObservedNode node) {
+        if (Remedies.undeleted(s, instance)) {
+            return false;
+        }
+        var failed = node.fences().stream().filter(f -> f.covers().contains(instance.podUid()))
+                .anyMatch(
+                        f -> f.state() == ObservedFence.State.FAILED || f.state() == ObservedFence.State.CONTRADICTED);
+        var asked = node.fencer() == ObservedNode.Fencer.PERSON;
+        return s.declaredOff(node) || s.lost(node.name()) && s.provable(node) && !failed && !asked
+                || s.agentAloneIsLost(node) && !Fencing.overdue(s, instance)
+                || node.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced) && !failed && !asked
+                        && Fencing.needed(s, instance);
+    }
+
+    private static Optional<Refusal> constraints(Situation s) {
+        return s.declared().deleting()
+                ? Optional.empty()
+                : Unsatisfiable.why(s.state()).flatMap(why -> refuse("Contradiction", why));
+    }
+
+    /** The group would never go back, and nobody would know. */
+    private static Optional<Refusal> window(Situation s) {
+        return s.declared().failback().automatic()
+                ? s.state().surroundings().window().flatMap(Surroundings.CalendarWindow::problem)
+                        .flatMap(why -> refuse("InvalidWindow", why))
+                : Optional.empty();
+    }
+
+    /** Without other owners the group never has its quorum again. */
+    private static Optional<Refusal> gone(Situation s) {
+        return s.declared().run() != Declaration.Run.ALWAYS || s.declared().deleting()
+                ? Optional.empty()
+                : DeletedOwners.fatal(s)
+                        .flatMap(r -> refuse("OwnersGone", "the quorum does not come back by itself: " + r));
+    }
+
+    /** Its pods may run on no owner that is there: before somebody changes them, the nodes or a claim, nothing helps. */
+    private static Optional<Refusal> unplaced(Situation s) {
+        if (s.declared().run() != Declaration.Run.ALWAYS || s.declared().deleting() || !s.quorum().yes()
+                || s.record().held().isPresent() || !s.record().unsettled().isEmpty()) {
+            return Optional.empty();
+        }
+        var there = Lists.filter(s.owners(), o -> s.online(o.node()));
+        return !there.isEmpty()
+                && !Lists.any(there, o -> o.takeOver() != Owner.TakeOver.IMPOSSIBLE
+                        || !o.reason().equals(Succession.NOT_SCHEDULABLE))
+                                ? refuse(StartBlockers.NO_OWNER, StartBlockers.nobody(s))
+                                : Optional.empty();
+    }
+
+    /** What would run is not there, and does not come by itself. */
+    private static Optional<Refusal> refused(Situation s) {
+        return s.declared().run() != Declaration.Run.ALWAYS || s.declared().deleting() || !s.quorum().yes()
+                ? Optional.empty()
+                : NextPod.stuck(s).flatMap(r -> refuse(r.reason(), r.message()));
+    }
+
+    /** The group has failed wherever it could be; it goes on trying where and when it may. */
+    private static Optional<Refusal> avoided(Situation s) {
+        if (s.declared().run() != Declaration.Run.ALWAYS || s.declared().deleting()) {
+            return Optional.empty();
+        }
+        var there = Lists.filter(s.owners(), o -> s.online(o.node()));
+        var failed = FailureBackoff.lately(s.record());
+        // Where it could not be tried anywhere else, room may be all that is missing.
+        var tried = Lists.any(there, o -> o.reason().equals(AVOIDED));
+        s.record().held().map(Claim::node).filter(n -> WorkloadFailure.of(s, n)
+                .filter(t -> t.reason().failed())
+                .filter(t -> t.reason() != ReleaseReason.Unschedulable || tried && t.stays(s).isPresent())
+                .isPresent())
+                .ifPresent(failed::add);
+        var all = s.quorum().yes() && !there.isEmpty()
+                && !Lists.any(there, o -> !o.reason().equals(AVOIDED) && !failed.contains(o.node()));
+        return all
+                ? refuse("AllOwnersAvoided", there.stream()
+                        .map(o -> o.node() + ": "
+                                + (o.reason().equals(AVOIDED) ? o.message() : "has not come up there"))
+                        .collect(Collectors.joining("; "))
+                        + "; see the pod's log and events, and fix what fails there; then create a"
+                        + " Relocation with spec.to to start on a node at once")
+                : Optional.empty();
+    }
+
+    private static Optional<Refusal> refuse(String reason, String message) {
+        return Optional.of(Refusal.of(WHAT, reason, message));
+    }
+}

@@ -1,0 +1,127 @@
+package io.quorate.core.rules;
+
+import io.quorate.core.owners.Situation;
+import io.quorate.core.proof.Remedies;
+import io.quorate.core.proof.Settlement;
+import io.quorate.core.record.Claim;
+import io.quorate.core.record.GroupRecord;
+import io.quorate.core.record.Instance;
+import io.quorate.core.record.Lists;
+import io.quorate.core.step.Change;
+import io.quorate.core.step.Step;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What has become known since the record was written: proven, failed, ready; and whether the claim stays. One write. */
+public final class RecordUpdate {
+
+    private RecordUpdate() {}
+
+    public static List<Step> steps(Situation s) {
+        var settled = Settlement.recorded(s);
+        var counted = ApplicationFailures.counted(s, settled);
+        var known = ready(s, counted);
+        var voted = VotingRecordUpdates.next(s, known);
+        var reviewed = ClaimReview.next(s.with(voted));
+        var next = FinishedJobs.noted(s, reviewed);
+        if (reviewed.equals(s.record())) {
+            return finished(s, next);
+        }
+        if (s.record().held().isPresent() && next.held().isEmpty()) {
+            return write(next, Change.Released, Stream.concat(
+                    next.claim().map(c -> "the claim on " + c.node() + " ends, " + c.reason()).stream(),
+                    Lists.filter(turned(s.record(), next), Instance::settled).stream()
+                            .map(RecordUpdate::proof))
+                    .collect(Collectors.joining("; ")));
+        }
+        return proven(s, settled, next).orElseGet(() -> {
+            if (!counted.equals(settled)) {
+                return write(next, Change.ApplicationFailed, failures(counted));
+            }
+            if (!voted.equals(known)) {
+                return List.of(VotingRecordUpdates.written(s, next));
+            }
+            return known.equals(counted)
+                    ? write(next, Change.Rebooted,
+                            next.held().map(Claim::node).orElse("") + " has booted, and is claimed as before")
+                    : write(next, Change.Started, ready(s.record(), known));
+        });
+    }
+
+    /** Only what is proven: of a group that is paused, or being deleted. */
+    public static List<Step> settled(Situation s) {
+        if (!s.recorded()) {
+            return List.of();
+        }
+        var settled = Settlement.recorded(s);
+        var voted = VotingRecordUpdates.next(s, settled);
+        var next = FinishedJobs.noted(s, voted);
+        return proven(s, settled, next)
+                .orElseGet(() -> voted.equals(settled)
+                        ? finished(s, next)
+                        : List.of(VotingRecordUpdates.written(s, next)));
+    }
+
+    private static List<Step> finished(Situation s, GroupRecord next) {
+        return next.equals(s.record())
+                ? List.of()
+                : write(next, Change.Finished,
+                        "Jobs that have done their work: " + new TreeSet<>(next.finished().values()));
+    }
+
+    private static Optional<List<Step>> proven(Situation s, GroupRecord settled, GroupRecord next) {
+        var before = s.record();
+        if (settled.equals(before)) {
+            return Optional.empty();
+        }
+        var changed = Lists.filter(settled.instances(), i -> !before.instances().contains(i));
+        var alive = Lists.filter(changed, i -> !i.settled() && before.instance(i.podUid()).filter(Instance::settled)
+                .isPresent());
+        if (!alive.isEmpty()) {
+            return Optional.of(write(next, Change.Contradicted,
+                    Remedies.names(alive) + " was recorded as stopped, and may run"));
+        }
+        var told = turned(before, settled);
+        return Optional.of(told.isEmpty()
+                ? write(next, Change.Located, Remedies.names(changed) + ": another node or boot than recorded")
+                : write(next, Lists.any(told, Instance::settled) ? Change.Evidence : Change.Deletion,
+                        told.stream().map(RecordUpdate::proof).collect(Collectors.joining(", "))));
+    }
+
+    /** Instances of which another state is known than before. */
+    private static List<Instance> turned(GroupRecord before, GroupRecord now) {
+        return Lists.filter(now.instances(),
+                i -> before.instance(i.podUid()).filter(b -> b.state() == i.state()).isEmpty());
+    }
+
+    private static String proof(Instance instance) {
+        return Remedies.names(List.of(instance)) + instance.evidence().map(e -> " has stopped (" + e.kind() + ")")
+                .orElse(" is deleted, and not proven stopped yet");
+    }
+
+    private static String failures(GroupRecord record) {
+        var last = record.failures().getLast();
+        return last.times().size() + (last.times().size() == 1 ? " failure of " : " failures of ") + last.resource()
+                + " since " + last.times().getFirst();
+    }
+
+    private static String ready(GroupRecord before, GroupRecord now) {
+        return Remedies.names(Lists.filter(now.unsettled(),
+                i -> i.readyAt().isPresent() && !before.unsettled().contains(i))) + " became ready";
+    }
+
+    private static GroupRecord ready(Situation s, GroupRecord record) {
+        var next = record.withInstances(i -> !i.settled() && i.readyAt().isEmpty() && record.rightful(i)
+                && s.pod(i).filter(p -> p.ready() && !p.deleted()).isPresent() ? i.readySince(s.state().now()) : i);
+        var waits = Lists.any(s.declared().workloads(),
+                r -> !Lists.any(next.unsettled(r.name()), i -> i.readyAt().isPresent()));
+        return next.equals(record) || waits ? next : next.readyAt(s.state().now());
+    }
+
+    private static List<Step> write(GroupRecord next, Change change, String message) {
+        return List.of(new Step.WriteRecord(next, change, message));
+    }
+}

@@ -1,0 +1,11 @@
+package io.quorate.core.voting;
+
+import java.time.Duration;
+
+/**
+ * What a node that is to run a group asks the voters in each round.
+ *
+ * @param lock for how long a vote is to be kept
+ * @param votes whether it asks for their votes, or only who is there
+ */
+public record VoteRequest(Member asks, long epoch, Duration lock, boolean votes) {}

@@ -1,0 +1,66 @@
+package io.quorate.core;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.core.record.VotingRecord;
+import io.quorate.core.state.AgentObservations;
+import io.quorate.core.voting.LeaseTiming;
+import io.quorate.core.voting.Member;
+import io.quorate.core.voting.VotingConfig;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** By whose votes the group of a situation runs, and what the agents of its nodes say of that. */
+final class GivenVotes {
+
+    private GivenVotes() {}
+
+    /** By the votes of all owners, each with the number in its name. */
+    static VotingConfig licence(long epoch, List<String> owners) {
+        return new VotingConfig(epoch,
+                owners.stream().map(n -> new Member(n, Long.parseLong(n.replaceAll("\\D", "")))).toList(),
+                LeaseTiming.of(Duration.ofSeconds(8)));
+    }
+
+    /** {@code [db-0]}: these are halted without votes. {@code withdrawn}: votes do not count. */
+    static VotingRecord mandate(JsonNode votes, long epoch, List<String> owners) {
+        return votes.isTextual()
+                ? VotingRecord.withdrawn(epoch)
+                : new VotingRecord(epoch, Optional.of(licence(epoch, owners)), Set.copyOf(Given.texts(votes)));
+    }
+
+    /**
+     * {@code halts db-0}, {@code loose db-0}, {@code withdrawn UNREACHED}, {@code outdated}, {@code apart n202}, {@code absent n208}, {@code troubled n208}, {@code there}, {@code awaited}, {@code epoch 7}, {@code voteless 45s}; {@code free}, {@code asked}, {@code sealed}: the licence of the
+     * record's epoch.
+     */
+    static AgentObservations testimony(List<String> said, long epoch, List<String> owners) {
+        var licence = Optional.of(owners).filter(o -> o.size() >= VotingConfig.FEWEST).map(o -> licence(epoch, o));
+        return new AgentObservations(first(said, "epoch ").map(Long::parseLong).orElse(0L),
+                first(said, "halts ").map(p -> new VotingRecord(epoch, licence, Set.copyOf(Given.names(p)))),
+                first(said, "loose ").map(p -> Set.copyOf(Given.names(p))).orElse(Set.of()),
+                first(said, "withdrawn ").map(AgentObservations.Withdrawal::valueOf),
+                said.contains("outdated"),
+                first(said, "apart ").map(n -> Set.copyOf(Given.names(n))).orElse(Set.of()),
+                absent(said), said.contains("there"), said.contains("awaited"),
+                licence.filter(_ -> said.contains("free")),
+                first(said, "voteless ").map(Given::span)
+                        .orElse(said.contains("free") ? Duration.ofSeconds(10) : Duration.ZERO),
+                said.contains("asked"),
+                first(said, "sealed ").map(e -> licence(Long.parseLong(e), owners))
+                        .or(() -> licence.filter(_ -> said.contains("sealed"))));
+    }
+
+    private static Map<String, String> absent(List<String> said) {
+        var absent = new HashMap<String, String>();
+        first(said, "absent ").ifPresent(nodes -> Given.names(nodes).forEach(n -> absent.put(n, "")));
+        first(said, "troubled ").ifPresent(node -> absent.put(node, "/var/lib/quorate is full"));
+        return absent;
+    }
+
+    private static Optional<String> first(List<String> said, String what) {
+        return said.stream().filter(t -> t.startsWith(what)).map(t -> t.substring(what.length())).findFirst();
+    }
+}

@@ -1,0 +1,92 @@
+package io.quorate.e2e.bench;
+
+import io.quorate.e2e.cluster.ControlPlane;
+import io.quorate.e2e.narrate.Check;
+import io.quorate.e2e.narrate.DemoStory;
+import io.quorate.e2e.narrate.Timeline;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** {@code e2e/bench}: what Quorate costs where there are many nodes and groups. The script checks the arguments. */
+public final class Bench implements DemoStory {
+
+    /** What one is about, by its name on the command line. */
+    enum Subject {
+        FAILOVER, LOSS, SCALE
+    }
+
+    /**
+     * What to play.
+     *
+     * @param nodes of the cluster, in the end
+     * @param groups that there are at once
+     */
+    public record Size(Subject subject, int nodes, int groups) {
+
+        private static final Pattern ASKED = Pattern.compile("(failover|loss|scale)=(\\d+),(\\d+)");
+
+        /** @param words one of them {@code SUBJECT=NODES,GROUPS}, if one is asked for */
+        public static Optional<Size> asked(List<String> words) {
+            return words.stream().map(ASKED::matcher).filter(Matcher::matches).findFirst()
+                    .map(m -> new Size(Subject.valueOf(m.group(1).toUpperCase(Locale.ROOT)),
+                            Integer.parseInt(m.group(2)), Integer.parseInt(m.group(3))));
+        }
+    }
+
+    private final Size size;
+    private final Timeline timeline;
+    private final Check check;
+    private final BenchCluster cluster;
+    private final List<String> rows = new ArrayList<>();
+
+    public Bench(Size size, ControlPlane plane, Path chart, Timeline timeline) {
+        this.size = size;
+        this.timeline = timeline;
+        check = new Check(timeline, () -> {}, Duration.ofMinutes(30));
+        timeline.does("install Quorate, and start its operator");
+        cluster = new BenchCluster(plane, chart, switch (size.subject()) {
+            case FAILOVER -> FailoverCost.lost(size.nodes());
+            case LOSS -> List.of(LossCost.LOST);
+            case SCALE -> List.of();
+        });
+    }
+
+    @Override
+    public List<String> play() {
+        rows.addAll(switch (size.subject()) {
+            case FAILOVER -> new FailoverCost(cluster, check, timeline).rows(size.nodes());
+            case LOSS -> new LossCost(cluster, check, timeline).rows(size.nodes(), size.groups());
+            case SCALE -> new ScaleCost(cluster, check, timeline).rows(size.nodes(), size.groups());
+        });
+        return check.failures();
+    }
+
+    @Override
+    public String costsAre() {
+        return "On %d cores, which the API server and all nodes share:"
+                .formatted(Runtime.getRuntime().availableProcessors());
+    }
+
+    @Override
+    public List<String> costs() { return List.copyOf(rows); }
+
+    @Override
+    public Duration firstReady() { return Duration.ZERO; }
+
+    @Override
+    public void look() {
+        // Thousands of groups are no table.
+    }
+
+    @Override
+    public List<String> toTry() { return List.of("kubectl get rg -n " + BenchCluster.NAMESPACE); }
+
+    @Override
+    public void close() { cluster.close(); }
+}

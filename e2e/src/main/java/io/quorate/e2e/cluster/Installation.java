@@ -1,0 +1,27 @@
+package io.quorate.e2e.cluster;
+
+import io.quorate.e2e.process.Ports;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The chart, installed for operators that run beside the API server and not in the cluster. */
+public final class Installation {
+
+    private Installation() {}
+
+    public static void install(ControlPlane plane, Path chart, String namespace, String... values) {
+        var webhook = "admission.webhookURL=https://127.0.0.1:" + Ports.choose().api();
+        plane.helm(Stream.concat(Stream.of("install", "quorate", chart.toString(), "--namespace", namespace,
+                "--create-namespace", "--set", "operator.enabled=false", "--set", webhook), Stream.of(values))
+                .toArray(String[]::new));
+    }
+
+    /** Where API servers expect the operator's webhook; empty where a policy puts on the gate. */
+    public static Optional<Integer> webhookPort(ControlPlane plane) {
+        return Optional.ofNullable(plane.client().admissionRegistration().v1().mutatingWebhookConfigurations()
+                .withName("quorate-gate").get())
+                .map(w -> URI.create(w.getWebhooks().getFirst().getClientConfig().getUrl()).getPort());
+    }
+}

@@ -1,0 +1,28 @@
+package io.quorate.e2e.narrate;
+
+import java.time.Duration;
+import java.util.List;
+
+/** What {@code e2e/demo} and {@code e2e/bench} can play. */
+public interface DemoStory extends AutoCloseable {
+
+    /** Plays all acts; what did not hold comes back, nothing if all did. */
+    List<String> play();
+
+    /** What {@link #costs} tells. */
+    String costsAre();
+
+    List<String> costs();
+
+    /** How long after the start a group was first ready; zero where that says nothing. */
+    Duration firstReady();
+
+    /** One look at the groups. */
+    void look();
+
+    /** What to try by hand when all acts are over. */
+    List<String> toTry();
+
+    @Override
+    void close();
+}

@@ -1,0 +1,56 @@
+package io.quorate.e2e.realnode;
+
+import io.quorate.e2e.cluster.NodeNetwork;
+import io.quorate.e2e.cluster.NodePrograms;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.UUID;
+
+/**
+ * What a node's programs read when they start. It is written once, and outlasts the node's boots.
+ *
+ * @param pods
+ *            the network of the node's pods
+ */
+record NodeFiles(Path dir, NodePrograms programs, String pods) {
+    static final String SOCKET = "/run/containerd/containerd.sock";
+
+    Path image() { return dir.resolve("image.tar"); }
+
+    /** Whether the node is new. */
+    boolean write() {
+        try {
+            if (Files.exists(image())) {
+                return false;
+            }
+            Files.createDirectories(dir.resolve("log"));
+            Files.writeString(dir.resolve("machine-id"), UUID.randomUUID().toString().replace("-", ""));
+            write("containerd.toml");
+            write("kubelet.yaml");
+            write("cni.conflist");
+            write("runc.sh");
+            Files.setPosixFilePermissions(dir.resolve("runc.sh"), PosixFilePermissions.fromString("rwxr-xr-x"));
+            NodeNetwork.node(programs, "image", RealNode.IMAGE, image().toString());
+            return true;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void write(String name) throws IOException {
+        Files.writeString(dir.resolve(name), template(name).replace("$DIR", dir.toString()).replace("$SOCKET", SOCKET)
+                .replace("$RUNC", programs.runc().toString()).replace("$IMAGE", RealNode.IMAGE)
+                .replace("$NODE", programs.node().toString())
+                .replace("$PLUGINS", programs.network().toString()).replace("$PODS", pods));
+    }
+
+    static String template(String name) throws IOException {
+        try (var template = NodeFiles.class.getResourceAsStream(name)) {
+            return new String(template.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

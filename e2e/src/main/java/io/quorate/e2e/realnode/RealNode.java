@@ -1,0 +1,337 @@
+package io.quorate.e2e.realnode;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.e2e.cluster.ControlPlane;
+import io.quorate.e2e.cluster.NodeNetwork;
+import io.quorate.e2e.cluster.NodePrograms;
+import io.quorate.e2e.process.ChildProcess;
+import io.quorate.json.Json;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+
+/**
+ * A node with a real kubelet, containerd and runc, in namespaces of this machine: containers really run on it. It can be
+ * cut off, frozen, switched off and on, and its parts can be killed. Its disk outlasts a boot, which changes the boot id.
+ */
+public final class RealNode implements AutoCloseable {
+    /** The one image there is: our own program, as pause and as a workload. */
+    public static final String IMAGE = "quorate.test/node:1";
+
+    private static final Duration READY = Duration.ofSeconds(60);
+    private static final String SOCKET = NodeFiles.SOCKET;
+    // Nobody's: what is sent there is lost on the way, and its sender is told nothing.
+    private static final String NOBODY = "02:51:52:54:00:ff";
+
+    private final ControlPlane plane;
+    private final NodeNetwork network;
+    private final NodePrograms programs;
+    private final int number;
+    private final Path dir;
+    private final NodeFiles files;
+    private final NodeInit init;
+    private String bootId = "";
+    private ChildProcess process;
+
+    /**
+     * A node that is not there yet: see {@link #boot}. The control plane has to let {@code n1} to {@code n9} log in.
+     *
+     * @param number
+     *            1 to 9
+     */
+    public RealNode(ControlPlane plane, NodeNetwork network, NodePrograms programs, int number) {
+        this.plane = plane;
+        this.network = network;
+        this.programs = programs;
+        this.number = number;
+        dir = plane.dir().resolve(name());
+        files = new NodeFiles(dir, programs, network.pods(number));
+        init = new NodeInit(dir.resolve("init.sock"));
+    }
+
+    public String name() { return "n" + number; }
+
+    /** The machine's end of the node's link. */
+    public String link() { return network.link(number); }
+
+    /** Of the last boot; "" before the first. */
+    public String bootId() { return bootId; }
+
+    public boolean running() { return process != null && process.alive(); }
+
+    // Power.
+
+    /** Switches the node on, and starts containerd and kubelet. */
+    public synchronized void boot() {
+        if (running()) {
+            throw new IllegalStateException("node " + name() + " is on: powerOff() first");
+        }
+        bootId = UUID.randomUUID().toString();
+        var first = files.write();
+        init.forget();
+        var path = programs.containerd().getParent() + ":" + System.getenv("PATH");
+        process = ChildProcess.start("node-" + name(),
+                List.of(programs.node().toString(), "boot", network.link(number), name(), dir.toString(), bootId),
+                Map.of("PATH", path, "HOME", dir.toString(), "HTTP2_READ_IDLE_TIMEOUT_SECONDS", "4",
+                        "HTTP2_PING_TIMEOUT_SECONDS", "2"),
+                plane.log("node-" + name()));
+        await("its first process", () -> init.run("/bin/true"));
+        connect();
+        startContainerd();
+        if (first) {
+            load(files.image());
+        }
+        startKubelet();
+    }
+
+    /** At once: the link is dead first, so nobody hears the end of it. Nothing of the node runs any more on return. */
+    public synchronized void powerOff() {
+        if (process == null) {
+            return;
+        }
+        if (Files.exists(Path.of("/sys/class/net", network.link(number)))) {
+            linkDown();
+        }
+        process.kill();
+        process = null;
+        NodeNetwork.node(programs, "remove", network.link(number));
+        if (Files.exists(Path.of("/sys/class/net", network.link(number)))) {
+            NodeNetwork.ip("link", "del", network.link(number));
+        }
+    }
+
+    /** As {@code poweroff} does: each process is asked to end, and has its time. */
+    public void shutDown() {
+        killKubelet();
+        killContainerd();
+        shell("kill -TERM -1; for second in $(seq 60); do pgrep -f [i]o.quorate.agent.Main || exit 0; sleep 1; done");
+        powerOff();
+    }
+
+    /** Halts everything in the node at once. */
+    public void freeze() {
+        NodeNetwork.node(programs, "freeze", network.link(number));
+    }
+
+    public void thaw() { NodeNetwork.node(programs, "thaw", network.link(number)); }
+
+    // The network.
+
+    public void linkDown() { NodeNetwork.ip("link", "set", network.link(number), "down"); }
+
+    public void linkUp() { NodeNetwork.ip("link", "set", network.link(number), "up"); }
+
+    /** Has it know another machine by name, up to its next boot. */
+    public void knows(String name, String address) {
+        try {
+            var hosts = Files.writeString(dir.resolve("hosts"), "127.0.0.1 localhost\n" + address + " " + name + "\n");
+            init.run(NodePrograms.onPath("mount").orElseThrow().toString(), "--bind", hosts.toString(), "/etc/hosts");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** From now on nobody hears the node; it hears everybody. */
+    public void mute() { mute(network.address()); }
+
+    /** From now on another node does not hear it. */
+    public void muteFor(int other) { mute(network.address(other)); }
+
+    private void mute(String address) {
+        init.run(ip(), "neigh", "replace", address, "lladdr", NOBODY, "dev", "eth0", "nud", "permanent");
+    }
+
+    public void unmute() { init.run(ip(), "neigh", "flush", "dev", "eth0", "nud", "permanent"); }
+
+    /** From now on the node hears nothing of the control plane; what it sends arrives. */
+    public void deafen() {
+        NodeNetwork.ip("neigh", "replace", network.address(number), "lladdr", NOBODY, "dev", network.bridge(), "nud",
+                "permanent");
+    }
+
+    public void undeafen() {
+        NodeNetwork.ip("neigh", "flush", "to", network.address(number), "dev", network.bridge(), "nud", "permanent");
+    }
+
+    // Its parts.
+
+    public void killKubelet() { init.kill("kubelet"); }
+
+    /** The containers and their shims go on. */
+    public void killContainerd() { init.kill("containerd"); }
+
+    public void startKubeletAnew() {
+        killKubelet();
+        startKubelet();
+    }
+
+    public void startContainerdAnew() {
+        killContainerd();
+        startContainerd();
+    }
+
+    /** Sends a signal to whatever runs there with these words in its command. */
+    public void signal(String signal, String words) {
+        init.run(NodePrograms.onPath("pkill").orElseThrow().toString(), "-" + signal, "-f", words);
+    }
+
+    /** Its agent begins anew, and finds nothing of what it has kept: as after the machine was installed again. */
+    public void forget() {
+        signal("STOP", "io.quorate.agent.Main");
+        shell("rm -r /var/lib/quorate/state");
+        signal("KILL", "io.quorate.agent.Main");
+    }
+
+    /** Its agent begins anew on a small disk of its own, with all that it has kept. */
+    public void separateAgentsDisk() {
+        signal("STOP", "io.quorate.agent.Main");
+        shell("cp -a /var/lib/quorate /var/lib/kept && mount -t tmpfs -o size=2m tmpfs /var/lib/quorate"
+                + " && cp -a /var/lib/kept/. /var/lib/quorate && rm -r /var/lib/kept");
+        signal("KILL", "io.quorate.agent.Main");
+    }
+
+    /** Only once that disk is separate. */
+    public void fillAgentsDisk() {
+        shell("dd if=/dev/zero of=/var/lib/quorate/rest bs=4k; test -s /var/lib/quorate/rest");
+    }
+
+    /** Nothing more fits into the node's memory disk, where its programs keep what does not outlast a boot. */
+    public void fillRun() {
+        shell("mount -o remount,size=$(df -k --output=used /run | tail -1 | tr -d ' ')k /run");
+    }
+
+    private void makeRoom() { shell("mount -o remount,size=50% /run; rm -f /var/lib/quorate/rest"); }
+
+    private void shell(String command) { init.run("/bin/sh", "-c", command); }
+
+    /** A process that no kubelet knows of. */
+    public void startByHand(String command) {
+        init.start("by-hand", List.of("/bin/sh", "-c", command));
+    }
+
+    public void killByHand() { init.kill("by-hand"); }
+
+    public void startContainerd() {
+        init.start("containerd", List.of(programs.containerd().toString(), "-c", dir + "/containerd.toml"));
+        await("its containerd", () -> init.run(ctr(), "-a", SOCKET, "version"));
+    }
+
+    public void startKubelet() {
+        init.start("kubelet",
+                List.of(programs.kubelet().toString(), "--config=" + dir.resolve("kubelet.yaml"),
+                        "--kubeconfig=" + plane.kubeconfig("system:node:" + name()), "--hostname-override=" + name(),
+                        "--node-ip=" + network.address(number)));
+    }
+
+    /** What all containers of that name have written there, whatever has become of their pods. */
+    public String said(String container) {
+        try (var files = Files.walk(dir.resolve("disk/var/log/pods"))) {
+            var text = new StringBuilder();
+            for (var log : files.filter(f -> f.getParent().endsWith(container) && Files.isRegularFile(f)).toList()) {
+                text.append(Files.readString(log));
+            }
+            return text.toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Nodes that its agent has given its vote to last, for one group or another, as its disk says. */
+    public Set<String> votes() {
+        try (var files = Files.walk(dir.resolve("disk/var/lib/quorate/state"))) {
+            var nodes = new TreeSet<String>();
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                nodes.add(Json.read(Files.readString(file), new TypeReference<JsonNode>() {
+                }).path("holder").path("node").asText());
+            }
+            return nodes;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Has it an image, as if it had been pulled. */
+    public void load(Path image) {
+        init.run(ctr(), "-a", SOCKET, "-n", "k8s.io", "images", "import", "--local", "--snapshotter", "native",
+                image.toString());
+    }
+
+    /** Whether its kernel still has processes, or room for them, of a pod. */
+    public boolean keeps(String pod) {
+        var groups = Path.of("/sys/fs/cgroup/freezer", network.link(number));
+        try (var below = Files.walk(groups)) {
+            return below.anyMatch(f -> f.getFileName().toString().contains(pod));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Undoes whatever was done to it. */
+    public void repair() {
+        if (!running()) {
+            boot();
+        } else {
+            thaw();
+            linkUp();
+            unmute();
+            undeafen();
+            makeRoom();
+            startContainerd();
+            startKubelet();
+        }
+        awaitReady();
+    }
+
+    /** Waits until the node reports Ready under its boot id. */
+    public void awaitReady() {
+        Awaitility.await("node " + name() + " is Ready").atMost(READY).pollInterval(Duration.ofMillis(100))
+                .ignoreExceptions().until(() -> {
+                    var status = plane.client().nodes().withName(name()).get().getStatus();
+                    return status.getNodeInfo().getBootID().equals(bootId) && status.getConditions().stream()
+                            .anyMatch(c -> c.getType().equals("Ready") && c.getStatus().equals("True"));
+                });
+    }
+
+    /** Switches it off. The Node object and the disk stay. */
+    @Override
+    public void close() { powerOff(); }
+
+    private void connect() {
+        var inside = ProcessHandle.of(process.pid()).flatMap(boot -> boot.children().findFirst()).orElseThrow().pid();
+        var link = network.link(number);
+        NodeNetwork.ip("link", "add", link, "type", "veth", "peer", "name", "eth0", "address",
+                "02:51:52:54:00:0" + number, "netns", String.valueOf(inside));
+        NodeNetwork.ip("link", "set", link, "master", network.bridge(), "up");
+        NodeNetwork.ip("route", "replace", network.pods(number), "via", network.address(number));
+        init.run(ip(), "link", "set", "lo", "up");
+        init.run(ip(), "addr", "add", network.address(number) + "/24", "dev", "eth0");
+        init.run(ip(), "link", "set", "eth0", "up");
+        init.run(ip(), "route", "add", "default", "via", network.address());
+        // Nodes reach each other's pods, as Kubernetes wants it.
+        IntStream.rangeClosed(1, NodeNetwork.MOST).filter(other -> other != number).forEach(
+                other -> init.run(ip(), "route", "add", network.pods(other), "via", network.address(other)));
+    }
+
+    private void await(String what, Runnable works) {
+        Awaitility.await(what + " answers in node " + name()).atMost(READY).pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(50)).ignoreExceptions().until(() -> {
+                    process.mustBeAlive();
+                    works.run();
+                    return true;
+                });
+    }
+
+    private String ctr() { return programs.containerd().resolveSibling("ctr").toString(); }
+
+    private static String ip() { return NodePrograms.onPath("ip").orElseThrow().toString(); }
+}

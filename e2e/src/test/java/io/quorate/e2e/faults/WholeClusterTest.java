@@ -1,0 +1,115 @@
+package io.quorate.e2e.faults;
+
+import static io.quorate.e2e.fixture.Scene.GROUP;
+import static io.quorate.e2e.fixture.Scene.STATEFUL_SET;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.e2e.cluster.ControlPlane;
+import io.quorate.e2e.cluster.Installation;
+import io.quorate.e2e.fencing.NodeLossTest;
+import io.quorate.e2e.fixture.Cluster;
+import io.quorate.e2e.fixture.DrawnTests;
+import io.quorate.e2e.fixture.OnOwnCluster;
+import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.kwok.KwokNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What concerns the whole cluster: a policy is missing, groups are of a later version, most nodes are silent. */
+@OnOwnCluster
+@DrawnTests(concernedBy = DrawnTests.SURROUNDINGS, limit = 1)
+class WholeClusterTest {
+
+    private ControlPlane plane;
+    private Scene scene;
+
+    @BeforeEach
+    void begin(Scene scene) {
+        this.scene = scene;
+        plane = scene.plane();
+    }
+
+    @Test
+    void without_the_gates_policy_nothing_is_started() {
+        plane.kubectl("delete", Installation.webhookPort(plane).isPresent()
+                ? "mutatingwebhookconfiguration"
+                : "mutatingadmissionpolicybinding", "quorate-gate");
+        plane.kubectl("delete", "validatingadmissionpolicybinding", "quorate-gate-required");
+        // The API server goes by what it has heard of its policies, a moment later.
+        scene.until("pods come without a gate", s -> s.kubectl("run", "probe", "--image=none",
+                "--labels=quorate.io/group=db", "--dry-run=server", "-o", "jsonpath={.spec.schedulingGates}")
+                .isBlank());
+        scene.create(GROUP, STATEFUL_SET.replace("containers:",
+                "schedulingGates: [{name: quorate.io/quorum}]\n      containers:"));
+        scene.operator();
+
+        assertThat(scene.awaitReason("Stalled", "InvalidWorkload")).contains("quorate-gate is missing",
+                "install the chart again");
+        assertThat(scene.pod()).matches(Scene::gated);
+
+        plane.helm("upgrade", "quorate", Path.of("../charts/quorate").toAbsolutePath().toString(), "--namespace",
+                Cluster.INSTALLED, "--reuse-values");
+        scene.awaitActive(1);
+    }
+
+    @Test
+    void a_group_written_for_a_later_version_is_left_alone_and_spoils_no_other() {
+        plane.kubectl("patch", "crd", "resourcegroups.quorate.io", "--type=json", "-p", """
+                [{"op": "add", "value": "Sometimes",
+                  "path": "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/run/enum/-"}]""");
+        scene.until("the schema takes it", s -> s.kubectl("apply", "-f", s.file(Scene.as("odd", GROUP)
+                + "  run: Sometimes\n")).contains("odd"));
+        scene.create(GROUP, STATEFUL_SET);
+        scene.operator();
+
+        scene.awaitActive(1);
+        scene.until("it is said of the odd one", s -> stalled("odd").contains("spec.run (Sometimes) is not known"));
+
+        scene.kubectl("patch", "rg", "db", "--type=merge", "-p", "{\"spec\":{\"run\":\"Sometimes\"}}");
+        scene.until("and of one that becomes it", s -> stalled("db").contains("what runs keeps running"));
+        scene.kubectl("patch", "rg", "db", "--type=merge", "-p", "{\"spec\":{\"run\":\"Always\"}}");
+        scene.awaitActive(1);
+        assertThat(scene.group().getStatus().epoch()).isEqualTo(1);
+    }
+
+    /** Read without Java's types, which do not know that word either. */
+    private String stalled(String group) {
+        return scene.kubectl("get", "rg", group, "-o", "jsonpath={.status.conditions[?(@.type=='Stalled')].message}");
+    }
+
+    @Test
+    void b8_most_nodes_that_fall_silent_at_once_are_lost_only_if_they_stay_so() {
+        var more = Stream.of("more-1", "more-2", "more-3").map(n -> new KwokNode(plane, n, Duration.ofSeconds(1)))
+                .toList();
+        KwokNode.bootAll(more);
+        scene.create(NodeLossTest.PERSON);
+        try {
+            var silent = List.of(scene.node(1), scene.node(2), scene.node(3), more.getFirst());
+            OutageTest.assertNoLoss(scene, () -> silent.forEach(KwokNode::hang),
+                    _ -> scene.awaitReason("Quorate", "OperatorBlind"),
+                    () -> silent.forEach(KwokNode::resume));
+
+            Stream.of(scene.node(1), scene.node(2), more.get(0), more.get(1)).forEach(KwokNode::crash);
+            scene.awaitReason("Quorate", "OperatorBlind");
+            assertThat(deleted()).isFalse();
+            scene.until("it is believed, and what ran there deleted", s -> deleted());
+            scene.awaitReason("Quorate", "VotesMissing");
+            scene.declareOff(1);
+            scene.node(2).boot();
+            scene.until("it is active on another", s -> Scene.ready(s.pod())
+                    && !s.pod().getSpec().getNodeName().equals(s.node(1).name()));
+        } finally {
+            more.forEach(KwokNode::close);
+            more.forEach(n -> plane.client().nodes().withName(n.name()).delete());
+        }
+    }
+
+    private boolean deleted() {
+        return scene.client().pods().inNamespace(scene.namespace()).withName("db-0").get().getMetadata()
+                .getDeletionTimestamp() != null;
+    }
+}

@@ -1,0 +1,78 @@
+package io.quorate.e2e.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.quorate.e2e.cluster.ControlPlane;
+import io.quorate.e2e.fixture.ApiVersion;
+import io.quorate.e2e.fixture.HelmHook;
+import io.quorate.e2e.fixture.OnOwnCluster;
+import io.quorate.e2e.process.CommandFailed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** {@code kubectl quorate apply-crds}, with no other rights than those of the chart's hook. */
+@OnOwnCluster
+class ApplyCrdsTest {
+
+    private static final String CRDS = "../charts/quorate/crds/";
+    private static final String GROUPS = "resourcegroups.quorate.io";
+    private static final String FIELD = "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/";
+
+    @BeforeEach
+    void rights(ControlPlane plane) throws IOException {
+        var hook = ChartTest.template(plane, "--show-only", "templates/upgrade.yaml");
+        plane.kubectl("apply", "-f",
+                Files.writeString(plane.dir().resolve("rights.yaml"), Stream.of(hook.split("---\n"))
+                        .filter(object -> !object.contains("kind: Job")).collect(Collectors.joining("---\n")))
+                        .toString());
+    }
+
+    @AfterEach
+    void restore(ControlPlane plane) {
+        plane.kubectl("apply", "--server-side", "--force-conflicts", "-f", CRDS);
+    }
+
+    @Test
+    void one_that_is_missing_is_made_and_an_older_one_becomes_this_versions(ControlPlane plane) {
+        plane.kubectl("delete", "crd", "fencingmethods.quorate.io");
+        change(plane, "{\"op\":\"remove\",\"path\":\"" + FIELD + "failover/properties/notReadyFor\"}");
+
+        assertThat(HelmHook.applyCrds(plane)).contains(GROUPS + ": applied", "fencingmethods.quorate.io: applied");
+
+        // 1.30 leaves selectableFields out, which are in another CRD.
+        assertThat(plane.kubectl("diff", "--server-side", "--force-conflicts", "-f",
+                ApiVersion.since(plane, 31) ? CRDS : CRDS + GROUPS + ".yaml")).isEmpty();
+    }
+
+    @Test
+    void a_newer_one_stays_as_it_is(ControlPlane plane) {
+        change(plane, "{\"op\":\"add\",\"path\":\"" + FIELD + "later\",\"value\":{\"type\":\"string\"}}");
+        var newer = plane.kubectl("get", "crd", GROUPS, "-o", "yaml");
+
+        assertThat(HelmHook.applyCrds(plane)).contains(GROUPS + ": stays, it is newer and has v1alpha1 spec.later");
+
+        assertThat(plane.kubectl("get", "crd", GROUPS, "-o", "yaml")).isEqualTo(newer);
+    }
+
+    @Test
+    void one_that_is_neither_is_refused_before_any_is_changed(ControlPlane plane) {
+        change(plane, "{\"op\":\"move\",\"from\":\"" + FIELD + "priority\",\"path\":\"" + FIELD + "weight\"}");
+        var before = plane.kubectl("get", "crds", "-o", "yaml");
+
+        assertThatExceptionOfType(CommandFailed.class).isThrownBy(() -> HelmHook.applyCrds(plane))
+                .satisfies(e -> assertThat(e.stderr()).contains(GROUPS, "it has v1alpha1 spec.weight,"
+                        + " and lacks v1alpha1 spec.priority", "Nothing was changed"));
+
+        assertThat(plane.kubectl("get", "crds", "-o", "yaml")).isEqualTo(before);
+    }
+
+    private static void change(ControlPlane plane, String operation) {
+        plane.kubectl("patch", "crd", GROUPS, "--type=json", "-p", "[" + operation + "]");
+    }
+}

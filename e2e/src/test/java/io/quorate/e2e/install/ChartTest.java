@@ -1,0 +1,266 @@
+package io.quorate.e2e.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
+import io.fabric8.kubernetes.api.model.rbac.Role;
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.quorate.e2e.cluster.ControlPlane;
+import io.quorate.e2e.fixture.Cluster;
+import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.process.CommandFailed;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What helm makes of the chart's values, and whether the API server would take it. */
+@OnCluster
+public class ChartTest {
+
+    private static final String CHART = Path.of("../charts/quorate").toAbsolutePath().toString();
+    private static final List<String> OF_PODS = List.of("quorate-binding", "quorate-epoch", "quorate-gate",
+            "quorate-gate-check", "quorate-gate-opening", "quorate-gate-required", "quorate-group-labels",
+            "quorate-last-word", "quorate-operator-pods", "quorate-stop-proof");
+    private static final List<String> OF_RECORDS = List.of("quorate-operator-records", "quorate-record-epoch",
+            "quorate-records");
+
+    @Test
+    void with_the_default_values_two_replicas_look_after_all_namespaces(ControlPlane plane) throws IOException {
+        var made = rendered(plane);
+
+        var deployment = one(made, Deployment.class, "quorate");
+        assertThat(deployment.getSpec().getReplicas()).isEqualTo(2);
+        var pod = deployment.getSpec().getTemplate().getSpec();
+        assertThat(pod.getServiceAccountName()).isEqualTo("quorate");
+        assertThat(pod.getContainers()).singleElement().satisfies(c -> {
+            assertThat(c.getImage()).isEqualTo("quorate/operator:0.2.0");
+            assertThat(c.getLivenessProbe().getHttpGet().getPath()).isEqualTo("/healthz");
+            assertThat(c.getReadinessProbe().getHttpGet().getPath()).isEqualTo("/readyz");
+            assertThat(c.getEnv()).extracting(EnvVar::getName, EnvVar::getValue).contains(
+                    tuple("QUORATE_WATCH_NAMESPACES", null),
+                    tuple("QUORATE_LEASE_NAME", "quorate"),
+                    tuple("QUORATE_NODE_DOWN_AFTER", "20s"),
+                    tuple("QUORATE_MASS_SILENCE_DELAY", "60s"),
+                    tuple("QUORATE_KUBELET_MANAGERS", "kubelet,k3s,kubelite"),
+                    tuple("QUORATE_FENCE_SHARE", "30"));
+        });
+        assertThat(one(made, Job.class, "quorate-check-uninstall")).satisfies(j -> {
+            assertThat(j.getMetadata().getAnnotations()).containsEntry("helm.sh/hook", "pre-delete");
+            assertThat(j.getSpec().getTemplate().getSpec().getContainers()).singleElement().satisfies(c -> {
+                assertThat(c.getImage()).isEqualTo("quorate/operator:0.2.0");
+                assertThat(c.getArgs()).containsExactly("check-uninstall");
+            });
+        });
+        assertThat(resources(one(made, ClusterRole.class, "quorate-operator").getRules())).contains("pods",
+                "resourcegroups").doesNotContain("volumeattachments");
+        assertThat(all(made, Role.class, "quorate-operator")).isEmpty();
+        assertThat(OF_PODS).allSatisfy(p -> assertThat(selected(made, p)).isEmpty());
+        assertThat(OF_RECORDS).allSatisfy(p -> assertThat(selected(made, p)).isEmpty());
+    }
+
+    @Test
+    void with_watched_namespaces_rights_and_policies_hold_there_and_nowhere_else(ControlPlane plane)
+            throws IOException {
+        var made = rendered(plane, "--set", "watchNamespaces={kube-public,default}");
+
+        assertThat(one(made, Deployment.class, "quorate").getSpec().getTemplate().getSpec().getContainers().getFirst()
+                .getEnv()).extracting(EnvVar::getValue).contains("kube-public,default");
+        assertThat(one(made, Job.class, "quorate-check-uninstall").getSpec().getTemplate().getSpec().getContainers()
+                .getFirst().getArgs()).contains("--namespaces=kube-public,default");
+        var roles = all(made, Role.class, "quorate-operator");
+        assertThat(roles).extracting(r -> r.getMetadata().getNamespace()).containsExactlyInAnyOrder("kube-public",
+                "default");
+        assertThat(roles).allSatisfy(r -> assertThat(r.getRules()).isEqualTo(roles.getFirst().getRules()));
+        assertThat(resources(roles.getFirst().getRules())).contains("pods", "configmaps", "resourcegroups", "events");
+        assertThat(resources(one(made, ClusterRole.class, "quorate-operator").getRules())).contains("nodes",
+                "nodefences", "fencingmethods").doesNotContain("pods", "configmaps", "resourcegroups", "events");
+        assertThat(OF_PODS).allSatisfy(
+                p -> assertThat(selected(made, p)).containsExactly("kube-public", "default"));
+        assertThat(OF_RECORDS).allSatisfy(
+                p -> assertThat(selected(made, p)).containsExactly("kube-public", "default", Cluster.INSTALLED));
+    }
+
+    /** What their versions look like, and what they add to Kubernetes. {@link UninstallTest} has the rules of GKE and Talos, {@link io.quorate.e2e.realnodes.OperatorPodTest} those of Talos for agents. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"GKE, -gke.1134000, v1, 65532", "k3s, +k3s1, v1, 65532", "kind or MicroK8s or Talos, '', v1, 65532",
+            "OpenShift, '', security.openshift.io/v1, "})
+    void it_runs_as_the_user_that_the_platform_permits(String platform, String suffix, String api, Long user,
+            ControlPlane plane) throws IOException {
+        var made = rendered(plane, "--kube-version", version(plane) + suffix, "--api-versions", api);
+
+        assertThat(List.of(one(made, Deployment.class, "quorate").getSpec().getTemplate().getSpec(),
+                one(made, Job.class, "quorate-check-uninstall").getSpec().getTemplate().getSpec())).as(platform)
+                .allSatisfy(p -> assertThat(p.getSecurityContext()).returns(true, s -> s.getRunAsNonRoot())
+                        .returns(user, s -> s.getRunAsUser()).returns(user, s -> s.getRunAsGroup()));
+    }
+
+    /** Else OpenShift makes no pod that uses the host's network. */
+    @Test
+    void agents_may_do_on_OpenShift_what_they_need(ControlPlane plane) throws IOException {
+        var made = rendered(plane, "--set", "agent.enabled=true", "--api-versions", "security.openshift.io/v1");
+
+        assertThat(one(made, RoleBinding.class, "quorate-agent").getRoleRef().getName())
+                .isEqualTo("system:openshift:scc:privileged");
+    }
+
+    @Test
+    void agents_look_for_the_kubelet_where_the_platform_has_it(ControlPlane plane) throws IOException {
+        looksIn("/var/lib/kubelet", rendered(plane));
+        looksIn("/data/kubelet", rendered(plane, "--set", "agent.kubeletFolder=/data/kubelet"));
+        looksIn("/var/lib/k0s/kubelet", rendered(plane, "--kube-version", version(plane) + "+k0s"));
+
+        var nodes = plane.client().nodes();
+        var microK8s = new NodeBuilder().withNewMetadata().withName("micro").addToLabels("microk8s.io/cluster", "true")
+                .endMetadata().build();
+        nodes.resource(microK8s).create();
+        try {
+            looksIn("/var/snap/microk8s/common/var/lib/kubelet", rendered(plane, "--dry-run=server"));
+        } finally {
+            nodes.resource(microK8s).delete();
+        }
+    }
+
+    private static void looksIn(String folder, List<HasMetadata> made) {
+        var pod = one(made, DaemonSet.class, "quorate-agent").getSpec().getTemplate().getSpec();
+        assertThat(pod.getVolumes()).filteredOn(v -> v.getName().equals("kubelet")).singleElement()
+                .returns(folder, v -> v.getHostPath().getPath());
+        assertThat(pod.getContainers().getFirst()).satisfies(c -> {
+            assertThat(c.getVolumeMounts()).extracting(VolumeMount::getMountPath).contains(folder);
+            assertThat(c.getEnv()).extracting(EnvVar::getValue).contains(folder);
+        });
+    }
+
+    @Test
+    void every_policy_is_bound_and_denies(ControlPlane plane) throws IOException {
+        var made = rendered(plane);
+
+        var policies = named(made, "AdmissionPolicy");
+        assertThat(policies).contains("quorate-gate-required", "quorate-fences").containsAll(OF_RECORDS);
+        assertThat(named(made, "AdmissionPolicyBinding")).containsExactlyInAnyOrderElementsOf(policies);
+        assertThat(made).filteredOn(m -> m.getKind().equals("ValidatingAdmissionPolicyBinding"))
+                .allSatisfy(m -> assertThat(json(m).at("/spec/validationActions/0").asText()).isEqualTo("Deny"));
+    }
+
+    /** Elsewhere nobody has the rights of the webhook, and it is not there. */
+    @Test
+    void before_kubernetes_1_36_the_operator_puts_on_the_gate(ControlPlane plane) throws IOException {
+        var made = rendered(plane, "--kube-version", "1.35.3", "--set", "watchNamespaces={kube-public,default}");
+
+        var webhook = one(made, MutatingWebhookConfiguration.class, "quorate-gate").getWebhooks().getFirst();
+        assertThat(webhook.getFailurePolicy()).isEqualTo("Fail");
+        assertThat(webhook.getClientConfig().getService()).returns("quorate-webhook", s -> s.getName())
+                .returns(Cluster.INSTALLED, s -> s.getNamespace()).returns("/gate", s -> s.getPath());
+        assertThat(webhook.getObjectSelector().getMatchExpressions()).extracting(LabelSelectorRequirement::getKey)
+                .containsExactly("quorate.io/group", "quorate.io/group");
+        assertThat(selected(made, "quorate-gate")).containsExactly("kube-public", "default");
+        assertThat(named(made, "AdmissionPolicy")).doesNotContain("quorate-gate").contains("quorate-gate-required");
+        assertThat(one(made, Deployment.class, "quorate").getSpec().getTemplate().getSpec().getContainers().getFirst()
+                .getEnv()).extracting(EnvVar::getName).contains("QUORATE_WEBHOOK_PORT");
+        assertThat(template(plane, "--kube-version", "1.36.0")).doesNotContain("QUORATE_WEBHOOK_PORT",
+                "MutatingWebhookConfiguration");
+    }
+
+    @Test
+    void a_way_to_put_on_the_gate_that_cannot_work_is_refused(ControlPlane plane) {
+        assertThatThrownBy(() -> template(plane, "--set", "admission.gate=Policy", "--kube-version", "1.35.3"))
+                .hasMessageContaining("admission.gate: \"Policy\" needs Kubernetes 1.36, this is v1.35.3; write Auto");
+        assertThatThrownBy(() -> template(plane, "--set", "admission.gate=Webhook,operator.enabled=false"))
+                .hasMessageContaining("admission.webhookURL: is empty, and the operator runs outside the cluster");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
+            "admission.gate=Never | '/admission/gate': value must be one of 'Auto', 'Policy', 'Webhook'",
+            "admission.webhookURL=http://a | admission.webhookURL: \"http://a\" is no address; write for example https://",
+            "operator.nodeDownAfter=5s | operator.nodeDownAfter: \"5s\" is out of range; from 12s to 1h",
+            "operator.nodeDownAfter=20 | operator.nodeDownAfter: \"20\" is no duration; write for example 20s",
+            "operator.nodeDownAfter=soon | operator.nodeDownAfter: \"soon\" is no duration; write for example 20s",
+            "operator.massSilenceDelay=61m | operator.massSilenceDelay: \"61m\" is out of range; from 0s to 1h",
+            "operator.leaseName=a.b | operator.leaseName: \"a.b\" is no name of a Lease; up to 63 small letters",
+            "operator.image.repository= | operator.image.repository: is empty; write where the operator's image is",
+            "operator.kubeletManagers={} | operator.kubeletManagers[0]: \"\" is no name of a field manager; one name an entry",
+            "operator.replicas=0 | '/operator/replicas': minimum: got 0, want 1",
+            "serviceAccount.name=x_y | serviceAccount.name: \"x_y\" is no name of a ServiceAccount; up to 63",
+            "fencing.share=200 | '/fencing/share': maximum: got 200, want 100",
+            "agent.enabled=true,agent.hold=1s | agent.hold: \"1s\" is out of range; from 3s to 30s",
+            "agent.enabled=true,agent.folder=here | agent.folder: \"here\" is no whole path; write for example /var",
+            "agent.enabled=true,agent.operatorURL=a | agent.operatorURL: \"a\" is no address; write for example https://",
+            "watchNamespaces={shop,Web} | watchNamespaces[1]: \"Web\" is no name of a namespace; one name an entry",
+            "watchNamespaces={shop,shop} | '/watchNamespaces': items at 0 and 1 are equal",
+            "operatr.enabled=true | additional properties 'operatr' not allowed"})
+    void a_wrong_value_is_refused_before_anything_is_installed(String value, String told, ControlPlane plane) {
+        assertThatThrownBy(() -> template(plane, "--set", value)).isInstanceOf(CommandFailed.class)
+                .hasMessageContaining(told);
+    }
+
+    /** Without asking the cluster; of two values that say the same the last one counts. */
+    public static String template(ControlPlane plane, String... values) {
+        return plane.helm(Stream.concat(Stream.of("template", "quorate", CHART, "--namespace",
+                Cluster.INSTALLED, "--kube-version", version(plane)), Stream.of(values)).toArray(String[]::new));
+    }
+
+    private static String version(ControlPlane plane) {
+        return plane.client().getKubernetesVersion().getGitVersion();
+    }
+
+    /** As the API server would take it from Helm: field by field, defaults included; nothing is changed. */
+    static List<HasMetadata> rendered(ControlPlane plane, String... values) throws IOException {
+        var file = Files.createTempFile(plane.dir(), "chart", ".yaml");
+        Files.writeString(file, template(plane, values));
+        var taken = plane.kubectl("apply", "--server-side", "--force-conflicts", "--field-manager=helm",
+                "--dry-run=server", "-o", "json", "-f", file.toString());
+        return plane.client().load(new ByteArrayInputStream(taken.getBytes(StandardCharsets.UTF_8))).items();
+    }
+
+    private static <T extends HasMetadata> List<T> all(List<HasMetadata> made, Class<T> type, String name) {
+        return made.stream().filter(type::isInstance).map(type::cast)
+                .filter(m -> m.getMetadata().getName().equals(name)).toList();
+    }
+
+    private static <T extends HasMetadata> T one(List<HasMetadata> made, Class<T> type, String name) {
+        return assertThat(all(made, type, name)).singleElement().actual();
+    }
+
+    private static List<String> named(List<HasMetadata> made, String kind) {
+        return made.stream().filter(m -> m.getKind().endsWith(kind)).map(m -> m.getMetadata().getName()).toList();
+    }
+
+    private static List<String> resources(List<PolicyRule> rules) {
+        return rules.stream().flatMap(r -> r.getResources().stream()).toList();
+    }
+
+    /** The namespaces in which a policy or webhook holds; empty if in all. */
+    private static List<String> selected(List<HasMetadata> made, String policy) {
+        var found = made.stream().filter(m -> m.getMetadata().getName().equals(policy)
+                && (m.getKind().endsWith("AdmissionPolicy") || m instanceof MutatingWebhookConfiguration))
+                .map(ChartTest::json).toList();
+        return assertThat(found).singleElement().actual().findPath("namespaceSelector").path("matchExpressions")
+                .valueStream().flatMap(e -> e.path("values").valueStream()).map(JsonNode::asText).toList();
+    }
+
+    private static JsonNode json(HasMetadata object) {
+        return Objects.requireNonNull(Serialization.unmarshal(Serialization.asJson(object), JsonNode.class));
+    }
+}

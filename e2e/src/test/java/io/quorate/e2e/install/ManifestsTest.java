@@ -1,0 +1,72 @@
+package io.quorate.e2e.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.quorate.e2e.cluster.ControlPlane;
+import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.process.Command;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The folder {@code manifests}, for {@code kubectl apply -k}. */
+@OnCluster
+class ManifestsTest {
+
+    private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
+
+    /** Rewrite with {@code mvn -pl e2e -am test -Dtest=ManifestsTest -Dquorate.manifests.write=true}. */
+    @Test
+    void they_are_what_the_chart_makes_of_its_default_values(ControlPlane plane) throws IOException {
+        var made = ChartTest.template(plane, "--kube-version", "1.36.0", "--include-crds", "--no-hooks");
+        var checkedIn = CHECKOUT.resolve("manifests/quorate.yaml");
+        if (Boolean.getBoolean("quorate.manifests.write")) {
+            Files.writeString(checkedIn, made);
+        }
+
+        assertThat(checkedIn).as("stale: run `mvn -pl e2e -am test -Dtest=ManifestsTest -Dquorate.manifests.write=true"
+                + " -Dsurefire.failIfNoSpecifiedTests=false` and commit it").hasContent(made);
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = "quorate.kubernetes", matches = "1\\.3[0-5]", disabledReason = "they are for 1.36 and newer")
+    void they_are_installed_from_a_git_repository_with_an_image_of_ones_own(ControlPlane plane, @TempDir Path dir)
+            throws IOException {
+        var repository = Files.createDirectories(dir.resolve("repository/manifests"));
+        try (var files = Files.newDirectoryStream(CHECKOUT.resolve("manifests"))) {
+            for (var file : files) {
+                Files.copy(file, repository.resolve(file.getFileName()));
+            }
+        }
+        git(repository.getParent(), "init", "--quiet", "--initial-branch=main");
+        git(repository, "add", ".");
+        git(repository, "-c", "user.name=a", "-c", "user.email=a@example.com", "commit", "--quiet", "--message=all");
+        Files.writeString(dir.resolve("kustomization.yaml"), """
+                resources: ["file://%s//manifests?ref=main"]
+                images: [{name: quorate/operator, newName: registry.example.com/quorate, newTag: "7"}]
+                """.formatted(repository.getParent()));
+
+        var made = plane.client().load(new ByteArrayInputStream(plane.kubectl("apply", "--dry-run=server",
+                "--server-side", "--force-conflicts", "-o", "yaml", "-k", dir.toString())
+                .getBytes(StandardCharsets.UTF_8))).items();
+
+        assertThat(made).extracting(HasMetadata::getKind).contains("CustomResourceDefinition", "Namespace",
+                "MutatingAdmissionPolicy");
+        assertThat(made).filteredOn(Deployment.class::isInstance).singleElement().satisfies(d -> assertThat(
+                ((Deployment) d).getSpec().getTemplate().getSpec().getContainers().getFirst().getImage())
+                .isEqualTo("registry.example.com/quorate:7"));
+    }
+
+    private static void git(Path folder, String... arguments) {
+        Command.run(Stream.concat(Stream.of("git", "-C", folder.toString()), Stream.of(arguments)).toList(), Map.of());
+    }
+}

@@ -1,0 +1,90 @@
+package io.quorate.e2e.install;
+
+import static io.quorate.e2e.fixture.Scene.GROUP;
+import static io.quorate.e2e.fixture.Scene.STATEFUL_SET;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorate.e2e.cluster.ControlPlane;
+import io.quorate.e2e.faults.CrashTest;
+import io.quorate.e2e.fixture.Cluster;
+import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.process.ChildProcess;
+import io.quorate.e2e.process.Command;
+import io.quorate.e2e.realnode.OperatorImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What users get of this build, unpacked elsewhere: it needs no checkout, no JDK and no variable of this machine. */
+@OnCluster
+class PackageTest {
+
+    private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
+
+    @BeforeAll
+    static void built() {
+        assumeTrue(Files.exists(archive("tar.gz")), "nothing is packaged: run mvn -DskipTests -pl dist -am package");
+    }
+
+    @Test
+    void the_image_runs_a_group_and_says_that_it_works(Scene scene) throws IOException {
+        scene.create(CrashTest.ELECTION, GROUP, STATEFUL_SET);
+        var log = scene.plane().log("image-" + scene.namespace());
+        var operator = ChildProcess.start("image", inImage(scene), Map.of(), log);
+        try {
+            scene.awaitActive(1);
+
+            assertThat(Command.run(inImage(scene, "check-install", "--operator-namespace=" + scene.namespace(),
+                    "--namespaces=" + scene.namespace()), Map.of())).contains(" leads\n",
+                            "new pods of groups in namespace " + scene.namespace() + " are put behind the gate");
+            assertThat(log).content().doesNotContainIgnoringCase("[warning]", "[error]", "WARNING:");
+        } finally {
+            operator.stop(Duration.ofSeconds(5));
+        }
+    }
+
+    @Test
+    void the_archive_has_the_command_line_and_the_chart(ControlPlane plane, @TempDir Path dir) {
+        Command.run(List.of("tar", "-xzf", archive("tar.gz").toString(), "-C", dir.toString(),
+                "--strip-components=1"), Map.of());
+
+        assertThat(
+                Command.run(List.of("env", "-i", "PATH=/usr/bin:/bin", dir.resolve("bin/kubectl-quorate").toString()),
+                        Map.of()))
+                .startsWith("Usage: kubectl quorate");
+        assertThat(plane.helm("lint", "--strict", dir.resolve("charts/quorate").toString()))
+                .contains("0 chart(s) failed");
+    }
+
+    @Test
+    void helm_makes_the_same_of_the_packaged_chart(ControlPlane plane) {
+        assertThat(plane.helm("template", "quorate", archive("tgz").toString(), "--include-crds")).isEqualTo(
+                plane.helm("template", "quorate", CHECKOUT.resolve("charts/quorate").toString(), "--include-crds"));
+    }
+
+    private static Path archive(String form) {
+        return CHECKOUT.resolve("dist/target/quorate-" + System.getProperty("quorate.version") + "." + form);
+    }
+
+    /** What the Dockerfile makes of the image's arguments, in an environment that is empty but for the settings. */
+    private static List<String> inImage(Scene scene, String... arguments) throws IOException {
+        var entrypoint = OperatorImage.said("ENTRYPOINT").replace("/quorate/", OperatorImage.FILES + "/");
+        var command = new ArrayList<>(List.of("env", "-i",
+                "KUBECONFIG=" + scene.plane().serviceAccountKubeconfig(Cluster.INSTALLED, "quorate"),
+                "QUORATE_NAMESPACE=" + scene.namespace(), "QUORATE_WATCH_NAMESPACES=" + scene.namespace(),
+                "QUORATE_KUBELET_MANAGERS=kubelet,kwok", "QUORATE_HTTP_PORT=0"));
+        command.addAll(List.of(new ObjectMapper().readValue(entrypoint, String[].class)));
+        return Stream.concat(command.stream(), Stream.of(arguments)).toList();
+    }
+}

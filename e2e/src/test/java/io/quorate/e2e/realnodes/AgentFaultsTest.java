@@ -1,0 +1,309 @@
+package io.quorate.e2e.realnodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.e2e.fixture.Cluster;
+import io.quorate.e2e.fixture.DrawnTests;
+import io.quorate.e2e.fixture.realnode.NodesWithAgents;
+import io.quorate.e2e.fixture.realnode.OnRealNodes;
+import io.quorate.e2e.fixture.realnode.Story;
+import io.quorate.e2e.realnode.RealNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Whatever fails beside a node: its group runs on, or elsewhere, and never twice. Nothing can fence here. */
+@Isolated
+@OnRealNodes
+@DrawnTests(concernedBy = "agent/src/main/.*|operator/src/main/java/io/quorate/(agents|core/licence)/.*", limit = 1)
+class AgentFaultsTest {
+
+    private static final String AGENT = "io.quorate.agent.Main";
+    private static final String GUARD = "io.quorate.agent.Guard";
+    private static final String OWNERS = "jsonpath={.status.owners}";
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    static Path dir;
+    /** Ten minutes where there is time. */
+    private static final Duration AWAY = Boolean.getBoolean("quorate.full")
+            ? Duration.ofMinutes(10)
+            : Duration.ofMinutes(1);
+
+    private static NodesWithAgents nodes;
+    private Story story;
+
+    /** What fails on the active node, while it reaches the others. */
+    enum Failure {
+        AGENT_KILLED(n -> n.signal("KILL", AGENT)), GUARD_KILLED(n -> n.signal("KILL", GUARD)),
+        /** Until the kubelet has started them again, nobody could halt the instance. */
+        BOTH_KILLED(n -> n.signal("KILL", "io.quorate.agent")),
+        /** It looks at each pod as if for the first time. */
+        KUBELET_STARTED_ANEW(RealNode::startKubeletAnew),
+        /** The containers run on. */
+        CONTAINERD_STARTED_ANEW(RealNode::startContainerdAnew),
+        /** The one has to wait for the other. */
+        AGENT_AND_KUBELET_STARTED_ANEW(n -> {
+            n.signal("KILL", AGENT);
+            n.startKubeletAnew();
+        }),
+        /** The agent alone can halt the instance, for as long as the kubelet does not reach the API server. */
+        GUARD_AND_KUBELET_STARTED_ANEW(n -> {
+            n.signal("KILL", GUARD);
+            n.startKubeletAnew();
+        }),
+        /** The kubelet learns of their end only once containerd is back. */
+        BOTH_AND_CONTAINERD_STARTED_ANEW(n -> {
+            n.signal("KILL", "io.quorate.agent");
+            n.startContainerdAnew();
+        });
+
+        private final Consumer<RealNode> strikes;
+
+        Failure(Consumer<RealNode> strikes) {
+            this.strikes = strikes;
+        }
+    }
+
+    @BeforeAll
+    static void boot() { nodes = new NodesWithAgents(dir, "faults"); }
+
+    @AfterAll
+    static void end() {
+        if (nodes != null) {
+            nodes.close();
+        }
+    }
+
+    @BeforeEach
+    void begin() { story = nodes.next(); }
+
+    /** A kubelet starts a container that has ended several times later each time: the next story has a pod of its own. */
+    @AfterEach
+    void close() {
+        story.close();
+        nodes.cluster.plane().kubectl("-n", Cluster.INSTALLED, "delete", "pod", "-l",
+                "app.kubernetes.io/component=agent",
+                "--field-selector", "spec.nodeName=" + story.node(1).name());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_group_survives_what_fails_beside_it_and_then_the_loss_of_its_node(Failure failure) {
+        var before = story.begins();
+        story.awaitVotes();
+
+        failure.strikes.accept(story.node(1));
+        story.hasGoneOn(before);
+        story.node(1).linkDown();
+
+        story.awaitActiveByVotes(2);
+    }
+
+    /** It may go on or leave, by how soon the next kubelet starts them again. */
+    @Test
+    void a_group_runs_once_where_agent_guard_and_kubelet_die_together() {
+        story.begins();
+        story.awaitVotes();
+
+        story.node(1).killKubelet();
+        story.node(1).signal("KILL", "io.quorate.agent");
+        story.node(1).startKubelet();
+
+        var struck = story.writes().last();
+        story.until("all votes of before have run out", () -> struck.until(story.writes().last()).toSeconds() > 20);
+        story.awaitVotes();
+        story.goesOn();
+    }
+
+    /** The same at the moment when its node is cut off: then only they could halt it. */
+    @ParameterizedTest
+    @EnumSource
+    void a_group_leaves_a_node_on_which_more_than_the_network_fails(Failure failure) {
+        story.begins();
+        story.awaitVotes();
+
+        story.node(1).linkDown();
+        failure.strikes.accept(story.node(1));
+
+        story.awaitActiveByVotes(2);
+    }
+
+    /** The guard halts what the agent does not look after. */
+    @Test
+    void a_group_leaves_a_node_whose_agent_hangs() {
+        var before = story.begins();
+        story.awaitVotes();
+
+        story.node(1).signal("STOP", AGENT);
+        story.node(1).startKubeletAnew();
+
+        story.awaitActiveByVotes(2);
+        story.node(1).signal("CONT", AGENT);
+        story.until("nothing is left of it", () -> !story.node(1).keeps(before.uid()));
+    }
+
+    /** Those that voted first are all gone then. */
+    @Test
+    void a_group_runs_on_while_the_others_are_installed_anew() {
+        var before = story.begins();
+        story.awaitVotes();
+
+        for (var number : List.of(3, 2)) {
+            var epoch = story.epoch();
+            story.node(number).forget();
+            story.until("it has new voters", () -> story.epoch() > epoch);
+            story.awaitVotes();
+        }
+        story.hasGoneOn(before);
+        story.node(1).linkDown();
+
+        story.awaitActiveByVotes(2);
+    }
+
+    /** The others have promised their votes to the node that it was: they may halt it until that has run out. */
+    @Test
+    void a_group_goes_on_after_its_own_node_has_lost_what_it_had_promised() {
+        var before = story.begins();
+        story.awaitVotes();
+        var epoch = story.epoch();
+
+        story.node(1).forget();
+
+        story.until("it has new voters", () -> story.epoch() > epoch);
+        story.awaitVotes();
+        story.goesOn();
+        assertThat(story.writes().last().uid()).isEqualTo(before.uid());
+    }
+
+    @Test
+    void a_group_whose_node_only_the_api_server_does_not_hear_runs_on_until_the_others_lose_it_too() {
+        var before = story.begins();
+        story.awaitVotes();
+
+        story.node(1).mute();
+        assertThat(story.awaitReason("Stalled", "FenceNeeded"))
+                .contains("without votes of the other nodes the group leaves it");
+        story.node(1).startContainerdAnew();
+        story.node(1).startKubeletAnew();
+        story.hasGoneOn(before);
+        story.node(1).linkDown();
+
+        story.awaitActiveByVotes(2);
+    }
+
+    /** Nobody can tell the nodes anything, nor a kubelet that starts anew: they go by what they hear of each other. */
+    @Test
+    void a_group_runs_on_while_the_api_server_is_away_unless_its_node_loses_the_others() {
+        var before = story.begins();
+        story.awaitVotes();
+
+        nodes.cluster.plane().stopApiServer();
+        story.node(1).killKubelet();
+        story.until("it has run on for long", () -> before.until(story.writes().last()).compareTo(AWAY) > 0, AWAY);
+        story.hasGoneOn(before);
+        story.node(1).linkDown();
+        story.awaitSilence();
+        nodes.cluster.plane().startApiServer();
+
+        story.awaitActiveByVotes(2);
+    }
+
+    /** It is heard, and hears nobody. */
+    @Test
+    void a_group_leaves_a_node_that_hears_nobody() {
+        story.begins();
+        story.awaitVotes();
+
+        story.node(1).deafen();
+        story.node(2).muteFor(1);
+        story.node(3).muteFor(1);
+        story.node(1).startContainerdAnew();
+
+        story.awaitActiveByVotes(2);
+    }
+
+    /** It hears all, and nobody hears it. */
+    @Test
+    void a_group_leaves_a_node_that_nobody_hears() {
+        story.begins();
+        story.awaitVotes();
+
+        story.node(1).mute();
+        story.node(1).muteFor(2);
+        story.node(1).muteFor(3);
+        story.node(1).startKubeletAnew();
+
+        story.awaitActiveByVotes(2);
+    }
+
+    /** It can't know for how long: until the others tell it, two instances write. */
+    @Test
+    void a_node_that_stood_still_halts_what_runs_elsewhere_by_now() {
+        var before = story.begins();
+        story.awaitVotes();
+
+        story.node(1).freeze();
+        story.pardons(before);
+        story.awaitActiveByVotes(2);
+        story.node(1).thaw();
+        story.node(1).startKubeletAnew();
+
+        story.until("nothing is left of it", () -> !story.node(1).keeps(before.uid()));
+    }
+
+    /** Nothing halts its instance in time, so it must not go by votes. */
+    @Test
+    void a_group_that_asks_for_a_fence_never_runs_beside_what_stood_still() {
+        var before = story.begins();
+        story.awaitVotes();
+        story.kubectl("patch", "resourcegroup", "db", "--type=merge", "-p",
+                "spec: {fencing: {evidence: [NodeFenced, Attested]}}");
+        assertThat(story.awaitReason("ReadyToFailOver", "NoFencing")).contains("add SelfFenced");
+
+        story.node(1).freeze();
+        story.awaitReason("Stalled", "FenceNeeded");
+        story.node(1).thaw();
+
+        story.awaitActive(1);
+        assertThat(story.writes().turns()).containsExactly(before.uid());
+    }
+
+    @Test
+    void a_group_runs_on_where_nothing_more_fits_into_run() {
+        var before = story.begins();
+        story.awaitVotes();
+
+        story.node(1).fillRun();
+        story.until("the group says so", () -> story.kubectl("get", "resourcegroup", "db", "-o", OWNERS)
+                .contains("its agent takes no orders: /run/quorate is full"));
+
+        story.hasGoneOn(before);
+    }
+
+    /** It needs what that node has promised before, and nothing new. */
+    @Test
+    void a_group_runs_on_where_its_agent_has_a_full_disk_and_leaves_as_before() {
+        story.node(1).separateAgentsDisk();
+        var before = story.begins();
+        story.awaitVotes();
+
+        story.node(1).fillAgentsDisk();
+        story.until("the group says so", () -> story.kubectl("get", "resourcegroup", "db", "-o", OWNERS)
+                .contains("its agent takes no orders: /var/lib/quorate is full"));
+        story.hasGoneOn(before);
+        story.node(1).linkDown();
+
+        story.awaitActiveByVotes(2);
+    }
+}

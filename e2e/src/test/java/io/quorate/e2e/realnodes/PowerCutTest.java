@@ -1,0 +1,61 @@
+package io.quorate.e2e.realnodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.e2e.fixture.realnode.OnRealNodes;
+import io.quorate.e2e.fixture.realnode.RealCluster;
+import io.quorate.e2e.fixture.realnode.Story;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** The patent's second story, on nodes that really run containers, each with its agent: all lose their power, and two come back. */
+@Isolated
+@OnRealNodes
+@EnabledIfSystemProperty(named = "quorate.full", matches = "true")
+class PowerCutTest {
+
+    private static final int NODES = 9;
+    private static final String WAITS = "waits until its group may run on this node";
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path dir;
+
+    @Test
+    void of_nine_nodes_two_are_back_and_only_the_group_that_lists_both_runs() {
+        try (var cluster = RealCluster.withAgents(dir, NODES);
+                var both = new Story(cluster, "both", List.of("n1", "n4", "n7"));
+                var one = new Story(cluster, "one", List.of("n4", "n5", "n6"));
+                var none = new Story(cluster, "none", List.of("n2", "n5", "n8"))) {
+            var stories = List.of(both, one, none);
+            stories.forEach(Story::beginsByVotes);
+
+            cluster.plane().stopApiServer();
+            IntStream.rangeClosed(1, NODES).forEach(i -> cluster.node(i).powerOff());
+            var last = stories.stream().map(s -> s.writes().last()).toList();
+            var waited = waits(cluster);
+            cluster.plane().startApiServer();
+            Stream.of(1, 4).forEach(i -> cluster.node(i).boot());
+
+            both.until("it writes again", () -> !both.writes().last().equals(last.getFirst()));
+            one.until("its pod waits for votes", () -> waits(cluster) > waited);
+            assertThat(both.writes().last().uid()).isEqualTo(last.getFirst().uid());
+            assertThat(one.writes().last()).isEqualTo(last.get(1));
+            assertThat(none.writes().last()).isEqualTo(last.get(2));
+
+            cluster.node(5).boot();
+            one.until("it writes again", () -> !one.writes().last().equals(last.get(1)));
+        }
+    }
+
+    /** How often a pod has had to wait on the fourth node. */
+    private static long waits(RealCluster cluster) {
+        return cluster.node(4).said("agent").lines().filter(l -> l.contains(WAITS)).count();
+    }
+}

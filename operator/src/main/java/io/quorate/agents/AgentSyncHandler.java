@@ -1,0 +1,147 @@
+package io.quorate.agents;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import io.quorate.core.spec.Declaration;
+import io.quorate.json.Json;
+import io.quorate.wire.SyncRequest;
+import io.quorate.wire.SyncResponse;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Where agents ask what there is to do: each question waits until there is something new. A node is told of its own groups, and of
+ * nothing else.
+ */
+public final class AgentSyncHandler implements HttpHandler {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    /** A node has some hundred groups at most. */
+    private static final int MOST = 1 << 20;
+    private static final String BEARER = "Bearer ";
+
+    /** The operator that looks after groups now. */
+    public interface Leader {
+
+        AgentRegistry book();
+
+        /**
+         * Whether a group does not exist any more, for sure.
+         *
+         * @param name its namespace and name, as in {@code shop/orders-db}
+         */
+        boolean gone(String name, String uid);
+
+        /**
+         * Has new pods wait for agents, as there are some.
+         *
+         * @param begins whether this one was told nothing yet
+         */
+        void heard(boolean begins);
+
+        /** Looks at a group anew: its agents say something else. */
+        void look(Declaration group);
+    }
+
+    private final Supplier<Optional<Leader>> leader;
+    private final Function<String, Optional<String>> nodes;
+
+    /**
+     * @param leader empty while this replica stands by
+     * @param nodes the node of the agent that has a token; empty for anybody else
+     */
+    public AgentSyncHandler(Supplier<Optional<Leader>> leader, Function<String, Optional<String>> nodes) {
+        this.leader = leader;
+        this.nodes = nodes;
+    }
+
+    @Override
+    public void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            var body = exchange.getRequestBody().readNBytes(MOST + 1);
+            var leads = leader.get();
+            if (leads.isEmpty()) {
+                answer(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "stands by: ask another replica");
+                return;
+            }
+            var node = Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
+                    .filter(a -> a.startsWith(BEARER)).map(a -> a.substring(BEARER.length())).flatMap(nodes);
+            if (node.isEmpty()) {
+                answer(exchange, HttpURLConnection.HTTP_UNAUTHORIZED, "the token is not that of an agent on a node");
+            } else if (body.length > MOST) {
+                answer(exchange, HttpURLConnection.HTTP_ENTITY_TOO_LARGE, "larger than " + MOST + " bytes");
+            } else {
+                answer(exchange, leads.get(), node.get(), new String(body, StandardCharsets.UTF_8));
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void answer(HttpExchange exchange, Leader leader, String node, String question)
+            throws IOException, InterruptedException {
+        SyncRequest report;
+        try {
+            report = SyncRequest.read(question);
+            var refusal = hear(leader, node, report);
+            if (refusal.isPresent()) {
+                answer(exchange, HttpURLConnection.HTTP_CONFLICT, refusal.get());
+                return;
+            }
+        } catch (IllegalArgumentException e) {
+            answer(exchange, HttpURLConnection.HTTP_BAD_REQUEST, "no report of an agent: " + e.getMessage());
+            return;
+        }
+        answer(exchange, HttpURLConnection.HTTP_OK,
+                Json.write(tell(leader, node, report, exchange.getLocalAddress(), PATIENCE)));
+    }
+
+    /**
+     * Groups of which a node's agent says something new are looked at.
+     *
+     * @return why this agent is not heard, and is to be told nothing
+     */
+    public static Optional<String> hear(Leader leader, String node, SyncRequest report) {
+        var clash = leader.book().clash(node, report);
+        var refusal = clash.filter(c -> !c.first()).map(DuplicateNodeDetector.Clash::words);
+        if (refusal.isEmpty()) {
+            leader.book().heard(node, clash.map(c -> report.withTrouble(c.words())).orElse(report))
+                    .forEach(leader::look);
+            leader.heard(report.known().isEmpty());
+        }
+        return refusal;
+    }
+
+    /**
+     * What an agent is to know, once that is something else than what it knows, or after a while.
+     *
+     * @param here where it was asked
+     */
+    public static SyncResponse tell(Leader leader, String node, SyncRequest report, InetSocketAddress here,
+            Duration patience) throws InterruptedException {
+        var told = leader.book().await(node, report.known(), patience);
+        var untold = report.groups().stream().filter(g -> !told.duties().containsKey(g.uid())).toList();
+        return SyncResponse.of(here, told.version(), told.duties().values(),
+                // A node that votes on an epoch goes on to do so until there is a later one.
+                uids(untold, g -> leader.book().epoch(g.uid()).orElse(0) > g.epoch()),
+                uids(untold, g -> leader.book().epoch(g.uid()).isEmpty() && leader.gone(g.name(), g.uid())));
+    }
+
+    private static List<String> uids(List<SyncRequest.Group> groups, Predicate<SyncRequest.Group> which) {
+        return groups.stream().filter(which).map(SyncRequest.Group::uid).toList();
+    }
+
+    private static void answer(HttpExchange exchange, int code, String text) throws IOException {
+        var bytes = text.getBytes(StandardCharsets.UTF_8);
+        exchange.sendResponseHeaders(code, bytes.length);
+        exchange.getResponseBody().write(bytes);
+    }
+}

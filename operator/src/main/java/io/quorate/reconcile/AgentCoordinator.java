@@ -1,0 +1,78 @@
+package io.quorate.reconcile;
+
+import io.quorate.agents.AgentRegistry;
+import io.quorate.agents.AgentSyncHandler;
+import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.core.spec.Declaration;
+import io.quorate.port.ApiException;
+import io.quorate.port.client.KubernetesApi;
+import io.quorate.port.objects.AgentCsiDriver;
+import io.quorate.watch.Wakeups;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What agents and groups have to do with each other, while this operator leads. */
+public final class AgentCoordinator implements AgentSyncHandler.Leader {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AgentCoordinator.class);
+
+    private static final Duration PAUSE = Duration.ofSeconds(5);
+
+    private final AgentRegistry book;
+    private final Wakeups wakeups;
+    private final KubernetesApi api;
+    private final AtomicBoolean unsaid = new AtomicBoolean(true);
+    private final AtomicLong tried = new AtomicLong(System.nanoTime() - PAUSE.toNanos() - 1);
+
+    public AgentCoordinator(AgentRegistry book, Wakeups wakeups, KubernetesApi api) {
+        this.book = book;
+        this.wakeups = wakeups;
+        this.api = api;
+    }
+
+    @Override
+    public AgentRegistry book() { return book; }
+
+    /** Once, and again when agents have begun anew: then the driver may be another one, too. */
+    @Override
+    public void heard(boolean begins) {
+        if (begins) {
+            unsaid.set(true);
+        }
+        var now = System.nanoTime();
+        var before = tried.get();
+        if (unsaid.get() && now - before > PAUSE.toNanos() && tried.compareAndSet(before, now)) {
+            unsaid.set(false);
+            try {
+                AgentCsiDriver.heard(api);
+            } catch (ApiException e) {
+                unsaid.set(true);
+                LOG.warn("new pods do not wait for agents yet: {}", e.getMessage());
+            }
+        }
+    }
+
+    /** What is listened to may be late: that nothing is there has to be asked. */
+    @Override
+    public boolean gone(String name, String uid) {
+        var path = name.split("/", -1);
+        try {
+            return path.length == 2 && !same(wakeups.group(path[0], path[1]), uid)
+                    && !same(api.group(path[0], path[1]), uid);
+        } catch (ApiException e) {
+            LOG.debug("is {} gone? {}", name, e.getMessage());
+            return false;
+        }
+    }
+
+    private static boolean same(Optional<ResourceGroup> group, String uid) {
+        return group.filter(g -> uid.equals(g.getMetadata().getUid())).isPresent();
+    }
+
+    @Override
+    public void look(Declaration group) { wakeups.look(group.namespace(), group.name()); }
+}

@@ -1,0 +1,202 @@
+package io.quorate.reconcile;
+
+import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.MaxReconciliationInterval;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
+import io.quorate.act.Actor;
+import io.quorate.agents.AgentRegistry;
+import io.quorate.api.v1alpha1.Names;
+import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.core.Plan;
+import io.quorate.core.report.Report;
+import io.quorate.core.state.Recorded;
+import io.quorate.core.step.Step;
+import io.quorate.observe.Observation;
+import io.quorate.port.ApiException;
+import io.quorate.port.objects.Unreadable;
+import io.quorate.report.Events;
+import io.quorate.report.Reporter;
+import io.quorate.watch.Wakeups;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One group at a time: observe, plan, act, until nothing is left to do; then report. */
+@ControllerConfiguration(name = "resourcegroups", finalizerName = Names.RELEASE, generationAwareEventProcessing = false, maxReconciliationInterval = @MaxReconciliationInterval(interval = 5, timeUnit = TimeUnit.MINUTES))
+@GradualRetry(maxAttempts = Integer.MAX_VALUE, initialInterval = 500, maxInterval = 5000)
+public final class GroupReconciler implements Reconciler<ResourceGroup>, Cleaner<ResourceGroup> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GroupReconciler.class);
+    /** Steps in one go; a group that needs more takes them in the next. */
+    private static final int ROUNDS = 32;
+    /** Failures in a row that are told: what passes by itself has mostly done so by then. */
+    private static final int OFTEN = 3;
+    private static final Duration SOON = Duration.ofMillis(200);
+
+    private final GroupEvaluator looks;
+    private final Actor actor;
+    private final Reporter reporter;
+    private final Events events;
+    private final Wakeups wakeups;
+    private final NodeFenceReconciler fences;
+    private final Consumer<ResourceGroup> release;
+    private final Optional<AgentRegistry> agents;
+
+    /**
+     * @param release takes the operator's finalizer off a group; the framework would write back all that is not kept
+     * @param agents is told of each group that was looked at
+     */
+    public GroupReconciler(GroupEvaluator looks, Actor actor, Reporter reporter, Events events, Wakeups wakeups,
+            NodeFenceReconciler fences, Consumer<ResourceGroup> release, Optional<AgentRegistry> agents) {
+        this.looks = looks;
+        this.actor = actor;
+        this.reporter = reporter;
+        this.events = events;
+        this.wakeups = wakeups;
+        this.fences = fences;
+        this.release = release;
+        this.agents = agents;
+    }
+
+    @Override
+    public UpdateControl<ResourceGroup> reconcile(ResourceGroup group, Context<ResourceGroup> context) {
+        var unreadable = Unreadable.why(group);
+        if (unreadable.isPresent()) {
+            reporter.unreadable(group, unreadable.get());
+            return UpdateControl.noUpdate();
+        }
+        return again(run(group, context)).map(d -> UpdateControl.<ResourceGroup>noUpdate().rescheduleAfter(d))
+                .orElseGet(UpdateControl::noUpdate);
+    }
+
+    @Override
+    public DeleteControl cleanup(ResourceGroup group, Context<ResourceGroup> context) {
+        var unreadable = Unreadable.why(group);
+        if (unreadable.isPresent()) {
+            reporter.unreadable(group, unreadable.get());
+            return DeleteControl.noFinalizerRemoval();
+        }
+        var plan = run(group, context);
+        if (plan.filter(Plan::released).isPresent()) {
+            looks.forget(group.getMetadata().getNamespace(), group.getMetadata().getName());
+            wakeups.neighbours(group);
+            agents.ifPresent(b -> b.gone(group.getMetadata().getUid()));
+            release.accept(group);
+            return DeleteControl.noFinalizerRemoval();
+        }
+        return DeleteControl.noFinalizerRemoval()
+                .rescheduleAfter(again(plan).orElse(Duration.ofSeconds(15)));
+    }
+
+    /** One that would sleep for days is looked at as often as the others: not all that matters is watched. */
+    private static Optional<Duration> again(Optional<Plan> plan) {
+        return plan.map(Plan::lookAgain).orElse(Optional.of(SOON)).filter(d -> d.compareTo(GroupEvaluator.MOST) < 0);
+    }
+
+    /** The last plan, in which nothing was left to do; empty if there was more to do than fits in one go. */
+    private Optional<Plan> run(ResourceGroup group, Context<ResourceGroup> context) {
+        var meta = group.getMetadata();
+        var failing = context.getRetryInfo().filter(r -> r.getAttemptCount() >= OFTEN).isPresent();
+        return Retried.telling(group, () -> looks.within(meta.getNamespace(), meta.getName(),
+                () -> rounds(meta.getNamespace(), meta.getName(), failing)));
+    }
+
+    /** @param failing whether it has failed several times in a row */
+    private Optional<Plan> rounds(String namespace, String name, boolean failing) {
+        for (int round = 0; round < ROUNDS; round++) {
+            var decided = looks.next(namespace, name);
+            if (decided.isEmpty()) {
+                return Optional.empty();
+            }
+            var seen = decided.get().seen();
+            var plan = decided.get().plan();
+            if (seen.state().recorded() instanceof Recorded.Present(var record, var _)) {
+                agents.ifPresent(b -> b.seen(seen.state().declared(), record));
+            }
+            if (plan.steps().isEmpty()) {
+                var awaited = plan.report().fences();
+                fences.waits(namespace + "/" + name, awaited);
+                var passing = looks.passing(decided.get());
+                var told = plan.released() || passing.isPresent() || report(plan.report(), seen);
+                if (!decided.get().glanced()) {
+                    // Their own events may never come: who waits for a fence looks after it.
+                    awaited.forEach(decided.get().asked() ? fences::look : fences::lookIfTold);
+                }
+                return told ? Optional.of(passing.map(plan::within).orElse(plan)) : Optional.empty();
+            }
+            act(plan, seen, failing);
+        }
+        return Optional.empty();
+    }
+
+    /** In order; the first that no longer fits ends the round. */
+    private void act(Plan plan, Observation seen, boolean failing) {
+        for (var step : plan.steps()) {
+            if (!take(step, plan, seen, failing)) {
+                var meta = seen.group().getMetadata();
+                LOG.debug("{}: {} no longer fits", meta.getName(), step.getClass().getSimpleName());
+                looks.overtaken(meta.getNamespace(), meta.getName(), step);
+                return;
+            }
+            looks.stepped(seen.group());
+            tell(step, seen.group());
+        }
+    }
+
+    private boolean take(Step step, Plan plan, Observation seen, boolean failing) {
+        try {
+            return actor.take(step, seen);
+        } catch (ApiException e) {
+            if (e.refused() || failing) {
+                report(Reporter.refused(plan.report(), e.getMessage()), seen);
+            }
+            throw e;
+        }
+    }
+
+    private void tell(Step step, ResourceGroup group) {
+        switch (step) {
+            case Step.WriteRecord s when s.change().told() ->
+                events.tell(group, s.change().warning(), s.change().name(), s.message());
+            case Step.StampPod s -> events.tell(group, false,
+                    s.pod().epoch().isPresent() ? "EpochRestored" : "Adopted", s.pod().name() + " " + s.reason());
+            case Step.DeletePod s ->
+                events.tell(group, false, "Stopping", s.pod().name() + " is deleted: " + s.reason());
+            case Step.AskFence s -> events.tell(group, true, "FenceAsked",
+                    s.node() + " is to be fenced: " + s.reason());
+            case Step.AskSeal _,Step.WriteRecord _,Step.OpenGate _,Step.ForceDeletePod _,Step.WriteNodeRecord _,Step.ShowEpoch _,Step.HoldPod _,Step.LetPodGo _,Step.LetRecordGo _,Step.FailPod _,Step.WakeWorkload _ ->
+                LOG.info("{}/{}: {}: {}", group.getMetadata().getNamespace(), group.getMetadata().getName(),
+                        step.getClass().getSimpleName(), step.reason());
+        }
+    }
+
+    private boolean report(Report report, Observation seen) {
+        try {
+            if (reporter.tell(report, seen)) {
+                wakeups.neighbours(seen.group());
+            }
+            return true;
+        } catch (ApiException e) {
+            if (e.overtaken()) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public List<EventSource<?, ResourceGroup>> prepareEventSources(EventSourceContext<ResourceGroup> context) {
+        return wakeups.sources(context);
+    }
+}

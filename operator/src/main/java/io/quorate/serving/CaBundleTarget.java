@@ -1,0 +1,17 @@
+package io.quorate.serving;
+
+import java.util.function.Consumer;
+
+/** Who calls the replicas, and trusts those that it was told to. */
+public interface CaBundleTarget {
+
+    /**
+     * @param host by which they call
+     * @param certificates whom they trust, as PEM; empty if nobody yet
+     * @param tell has them trust others; fails if somebody else has told them something meanwhile
+     */
+    record Known(String host, String certificates, Consumer<String> tell) {}
+
+    /** @throws IllegalStateException if the chart's objects are not there */
+    Known known();
+}

@@ -1,0 +1,134 @@
+package io.quorate.serving;
+
+import java.io.ByteArrayInputStream;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.security.SecureRandom;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Date;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.cert.CertIOException;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+
+/**
+ * Signs the certificates of all replicas, and of nothing else.
+ *
+ * @param certificates its own, and that of the one before, whose signatures are still in use when it begins
+ */
+record CertificateAuthority(List<X509Certificate> certificates, PrivateKey key) {
+
+    private static final Duration LIFE = Duration.ofDays(730);
+    private static final Duration LIFE_OF_ISSUED = Duration.ofDays(90);
+    /** Clocks of API servers may be behind. */
+    private static final Duration SINCE = Duration.ofDays(1);
+    private static final X500Principal NAME = new X500Principal("CN=quorate-gate");
+
+    CertificateAuthority {
+        certificates = List.copyOf(certificates);
+    }
+
+    /** @param before those of the authority that it follows; none of the first */
+    static CertificateAuthority make(List<X509Certificate> before, Instant now) {
+        var pair = pair();
+        var own = signed(pair, pair.getPrivate(), NAME, now, LIFE, builder -> builder
+                .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign)));
+        return new CertificateAuthority(Stream.concat(Stream.of(own), before.stream().limit(1)).toList(),
+                pair.getPrivate());
+    }
+
+    /**
+     * As {@link #pem} and {@link #key} had it.
+     *
+     * @throws GeneralSecurityException if it is something else
+     */
+    static CertificateAuthority read(byte[] pem, byte[] key) throws GeneralSecurityException {
+        var certificates = CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem))
+                .stream().map(X509Certificate.class::cast).toList();
+        if (certificates.isEmpty()) {
+            throw new GeneralSecurityException("no certificate");
+        }
+        return new CertificateAuthority(certificates,
+                KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key)));
+    }
+
+    X509Certificate own() { return certificates.getFirst(); }
+
+    /** What callers are to trust. */
+    String pem() {
+        return certificates.stream().map(CertificateAuthority::pem).collect(Collectors.joining());
+    }
+
+    private static String pem(X509Certificate certificate) {
+        try {
+            return "-----BEGIN CERTIFICATE-----\n"
+                    + Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII))
+                            .encodeToString(certificate.getEncoded())
+                    + "\n-----END CERTIFICATE-----\n";
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** For a server that is called by this name or IP address. */
+    ServerCertificate issue(String host, Instant now) {
+        var pair = pair();
+        var name = new GeneralName(host.matches("[0-9.]+|.*:.*") ? GeneralName.iPAddress : GeneralName.dNSName, host);
+        return new ServerCertificate(signed(pair, key, new X500Principal("CN=quorate-webhook"), now, LIFE_OF_ISSUED,
+                builder -> builder
+                        .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(name))
+                        .addExtension(Extension.extendedKeyUsage, false,
+                                new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth))),
+                pair.getPrivate(), host, own());
+    }
+
+    private static KeyPair pair() {
+        try {
+            var generator = KeyPairGenerator.getInstance("EC");
+            generator.initialize(256);
+            return generator.generateKeyPair();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private interface Extensions {
+        X509v3CertificateBuilder addTo(X509v3CertificateBuilder builder) throws CertIOException;
+    }
+
+    private static X509Certificate signed(KeyPair pair, PrivateKey by, X500Principal subject, Instant now,
+            Duration life, Extensions extensions) {
+        try {
+            var builder = new JcaX509v3CertificateBuilder(NAME, new BigInteger(127, new SecureRandom()),
+                    Date.from(now.minus(SINCE)), Date.from(now.plus(life)), subject, pair.getPublic());
+            return new JcaX509CertificateConverter().getCertificate(extensions.addTo(builder)
+                    .build(new JcaContentSignerBuilder("SHA256withECDSA").build(by)));
+        } catch (CertIOException | OperatorCreationException | GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

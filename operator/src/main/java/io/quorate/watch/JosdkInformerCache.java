@@ -1,0 +1,75 @@
+package io.quorate.watch;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import io.quorate.api.v1alpha1.FencingMethod;
+import io.quorate.api.v1alpha1.Names;
+import io.quorate.api.v1alpha1.NodeFence;
+import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.port.InformerCache;
+import io.quorate.port.objects.OperatorScope;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the sources of events keep of what they were told.
+ *
+ * @param operator the namespace of the operator: it knows of no fencing methods but its own
+ */
+record JosdkInformerCache(String operator, IndexerResourceCache<ResourceGroup> groups,
+        InformerEventSource<Pod, ResourceGroup> pods,
+        InformerEventSource<ConfigMap, ResourceGroup> records, WorkloadInformers workloads,
+        InformerEventSource<Node, ResourceGroup> nodes,
+        InformerEventSource<NodeFence, ResourceGroup> fences,
+        InformerEventSource<FencingMethod, ResourceGroup> methods) implements InformerCache {
+
+    private static final String BY_GROUP = "by-group";
+
+    JosdkInformerCache {
+        pods.addIndexers(Map.of(BY_GROUP, p -> List.of(
+                key(p.getMetadata().getNamespace(), p.getMetadata().getLabels().get(Names.GROUP_LABEL)))));
+    }
+
+    private static String key(String namespace, String group) { return namespace + "/" + group; }
+
+    @Override
+    public Optional<ResourceGroup> group(String namespace, String name) {
+        return groups.get(new ResourceID(name, namespace));
+    }
+
+    @Override
+    public Optional<ConfigMap> groupRecord(String namespace, String name) {
+        return records.get(new ResourceID(name, namespace));
+    }
+
+    @Override
+    public List<Pod> pods(String namespace, String group) { return pods.byIndex(BY_GROUP, key(namespace, group)); }
+
+    @Override
+    public <T extends HasMetadata> Optional<T> workload(Class<T> kind, String namespace, String name) {
+        return workloads.told(kind, namespace, name);
+    }
+
+    @Override
+    public List<HasMetadata> workloads(String namespace, String group) { return workloads.told(namespace, group); }
+
+    @Override
+    public Optional<Node> node(String name) { return nodes.get(new ResourceID(name)); }
+
+    @Override
+    public Optional<NodeFence> nodeFence(String name) { return fences.get(new ResourceID(name)); }
+
+    @Override
+    public List<NodeFence> nodeFences() { return fences.list().toList(); }
+
+    @Override
+    public List<FencingMethod> fencingMethods() {
+        return methods.list().filter(m -> OperatorScope.by(operator, m)).toList();
+    }
+}

@@ -1,0 +1,106 @@
+package io.quorate.agent.vote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.agent.host.BootClock;
+import io.quorate.agent.sync.AssignmentStore;
+import io.quorate.agents.AgentRegistry;
+import io.quorate.agents.AgentSyncHandler;
+import io.quorate.core.Given;
+import io.quorate.core.spec.Declaration;
+import io.quorate.core.state.Recorded;
+import io.quorate.core.voting.LeaseTiming;
+import io.quorate.wire.SyncRequest;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The patent's nine nodes, and what stands on the disk of each. */
+class NineNodesTest {
+
+    private static final Map<String, List<Integer>> GROUPS = Map.of("g220", List.of(202, 208, 214), "g222",
+            List.of(204, 210, 216), "g224", List.of(206, 212, 218), "g226", List.of(208, 210, 212));
+    /** The figure's: which groups' information each node keeps. */
+    private static final Map<Integer, Set<String>> FIGURE = Map.of(202, Set.of("g220"), 204, Set.of("g222"), 206,
+            Set.of("g224"), 208, Set.of("g220", "g226"), 210, Set.of("g222", "g226"), 212, Set.of("g224", "g226"), 214,
+            Set.of("g220"), 216, Set.of("g222"), 218, Set.of("g224"));
+    private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+
+    @TempDir
+    Path dir;
+
+    /** It knows all groups. */
+    private record Operator(AgentRegistry book) implements AgentSyncHandler.Leader {
+        @Override
+        public boolean gone(String name, String uid) { return false; }
+
+        @Override
+        public void heard(boolean begins) {}
+
+        @Override
+        public void look(Declaration group) {}
+    }
+
+    @Test
+    void a_node_keeps_what_concerns_its_own_groups_and_nothing_else() throws Exception {
+        var operator = new Operator(new AgentRegistry(_ -> "key", Optional.of(LeaseTiming.of(Duration.ofSeconds(8)))));
+        for (var node : FIGURE.keySet()) {
+            AgentSyncHandler.hear(operator, "n" + node, report(node));
+        }
+        GROUPS.forEach((name, nodes) -> {
+            var state = Given.of("group: {name: %1$s, uid: %1$s, nodes: [%2$s]}%nrecord: {epoch: 1, claim: held n%3$s}"
+                    .formatted(name, nodes.stream().map(n -> "n" + n).collect(Collectors.joining(", ")),
+                            nodes.getFirst()));
+            operator.book().seen(state.declared(), ((Recorded.Present) state.recorded()).record());
+        });
+
+        for (var node : FIGURE.entrySet()) {
+            var disk = dir.resolve("n" + node.getKey());
+            keeps(disk, operator, node.getKey());
+
+            var concerned = new TreeSet<String>();
+            node.getValue().forEach(g -> GROUPS.get(g).forEach(n -> concerned.add("n" + n)));
+            assertThat(found("g\\d{3}", disk)).isEqualTo(node.getValue());
+            assertThat(found("n\\d{3}", disk)).isEqualTo(concerned);
+        }
+    }
+
+    private static SyncRequest report(int node) {
+        return new SyncRequest(node, "10.0.0." + (node - 200), 7412, "", List.of(), null);
+    }
+
+    /** What it is told, and what it promises for that. */
+    private static void keeps(Path disk, Operator operator, int node) throws IOException, InterruptedException {
+        try (var agent = new VotingService(VoterStateStore.open(disk, "n" + node), BootClock::uptime, HERE)) {
+            var duties = new AssignmentStore(disk.resolve("duties"));
+            for (var duty : AgentSyncHandler.tell(operator, "n" + node, report(node), HERE, Duration.ZERO).duties()) {
+                duties.put(duty);
+                agent.told(duty);
+            }
+        }
+    }
+
+    /** In names of files, and in what they hold. */
+    private static Set<String> found(String what, Path disk) throws IOException {
+        var text = new StringBuilder();
+        try (var files = Files.walk(disk)) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                text.append(disk.relativize(file)).append('\n').append(Files.readString(file)).append('\n');
+            }
+        }
+        return Pattern.compile("\\b" + what + "\\b").matcher(text).results().map(r -> r.group())
+                .collect(Collectors.toSet());
+    }
+}
