@@ -14,23 +14,28 @@ import io.quorate.port.client.Connection;
 import io.quorate.port.client.KubernetesApi;
 import io.quorate.port.objects.AgentCsiDriver;
 import io.quorate.serving.TlsServer;
+import io.quorate.version.Version;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The operator's process. */
 public final class Main {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Main.class);
 
     private Main() {}
 
     /** Runs until it is told to stop; settings come from environment variables {@code QUORATE_*}. */
     public static void main(String[] args) throws InterruptedException {
         try {
-            Log.begin(System.getenv());
+            Log.configure(System.getenv());
             run(System.getenv());
         } catch (IllegalArgumentException e) {
-            System.err.println("quorate: " + e.getMessage());
+            Log.printStartupError("quorate: " + e.getMessage());
             System.exit(2);
         }
     }
@@ -40,6 +45,7 @@ public final class Main {
         var port = Settings.port(env);
         var webhookPort = Settings.webhookPort(env);
         var agents = AgentSettings.from(env, settings.namespace());
+        LOG.info("Starting the Quorate operator, version {}", Version.NUMBER);
 
         var clock = Clock.systemUTC();
         var client = Connection.to(Config.autoConfigure(null)).build();

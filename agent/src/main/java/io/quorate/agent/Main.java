@@ -1,6 +1,7 @@
 package io.quorate.agent;
 
 import io.quorate.log.Log;
+import io.quorate.version.Version;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,14 +16,15 @@ public final class Main {
     /** Runs until it is told to stop; settings come from environment variables {@code QUORATE_*}. */
     public static void main(String[] args) {
         try {
-            Log.begin(System.getenv());
+            Log.configure(System.getenv());
             var settings = Settings.from(System.getenv());
+            LOG.info("Starting the Quorate agent, version {}", Version.NUMBER);
             var agent = new NodeAgent(settings);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> end(agent, settings), "stop"));
             LOG.info("node {} votes on {}", settings.node(), settings.address());
             Thread.currentThread().join();
         } catch (IllegalArgumentException | IOException e) {
-            System.err.println("quorate-agent: " + (e instanceof IOException ? e.toString() : e.getMessage()));
+            Log.printStartupError("quorate-agent: " + (e instanceof IOException ? e.toString() : e.getMessage()));
             System.exit(2);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

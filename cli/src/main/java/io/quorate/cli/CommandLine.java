@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.quorate.version.Version;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine.Command;
@@ -11,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /** The commands. Exit codes: 0 done, 1 refused or not possible, 2 wrongly called. */
-@Command(name = "kubectl quorate", mixinStandardHelpOptions = true, version = "0.2.0", subcommands = {
+@Command(name = "kubectl quorate", mixinStandardHelpOptions = true, version = Version.NUMBER, subcommands = {
         ConfirmStopped.class,
         CheckInstall.class,
         CheckUninstall.class,

@@ -3,6 +3,7 @@ package io.quorate.dist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandLine;
+import io.quorate.version.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,9 +15,10 @@ class VersionTest {
     private static final Path ROOT = Path.of("..");
 
     @Test
-    void chart_image_and_command_line_have_one_version() throws IOException {
-        var version = CommandLine.class.getAnnotation(Command.class).version()[0];
+    void programs_chart_image_and_pom_have_one_version() throws IOException {
+        var version = Version.NUMBER;
 
+        assertThat(CommandLine.class.getAnnotation(Command.class).version()).containsExactly(version);
         assertThat(Files.readAllLines(ROOT.resolve("charts/quorate/Chart.yaml"))).contains("version: " + version,
                 "appVersion: " + version);
         assertThat(ROOT.resolve("Dockerfile")).content().contains("image.version=\"" + version + "\"");

@@ -1,0 +1,10 @@
+package io.quorate.version;
+
+/** The version that the operator, the agent and {@code kubectl quorate} report. */
+public final class Version {
+
+    /** {@code VersionTest} checks that the pom, the chart and the Dockerfile have the same number. */
+    public static final String NUMBER = "0.2.0";
+
+    private Version() {}
+}
