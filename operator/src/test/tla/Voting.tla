@@ -34,7 +34,7 @@ CONSTANTS
 
 On(rule) == rule \notin Broken
 
-(* [VotingConfig.grants], [VotingConfig.seals] *)
+(* [VotingConfig.isMajority], [VotingConfig.isSealQuorum] *)
 Majority(list) == Cardinality(list) \div 2 + 1
 Seals(list) == Cardinality(list) - Majority(list) + (IF On("any seals meet any grants") THEN 1 ELSE 0)
 
@@ -65,7 +65,7 @@ Init ==
     /\ sealed = {}
     /\ starts = 0
 
-(* [LeaseHolder.until]: its processes are not frozen. *)
+(* [LeaseHolder.expiresAt]: its processes are not frozen. *)
 Votes(n) == {v \in Nodes : vote[n][v] > 0}
 Runs(n) == Cardinality(Votes(n)) >= Majority(Nodes)
 
@@ -79,7 +79,7 @@ Higher(v, n) ==
     /\ word[v].epoch < told[n]
     /\ On("nothing new while a grant lasts") => lock[v] = 0 \/ word[v].who = n
 
-(* [Voter.answer]. The holder asks each second; so does one that was frozen, and goes on as soon as it has votes enough. *)
+(* [Voter.respond]. The holder asks each second; so does one that was frozen, and goes on as soon as it has votes enough. *)
 Grant(v, n) ==
     /\ told[n] > 0 /\ n \notin over
     /\ Again(v, n) \/ Higher(v, n)
@@ -90,7 +90,7 @@ Grant(v, n) ==
         ELSE way' = [way EXCEPT ![n][v] = Max(@, left)] /\ UNCHANGED vote
     /\ UNCHANGED <<told, over, sealed, starts>>
 
-(* [Voter.over]: its holder runs the group no more under the epoch of its word. *)
+(* [Voter.release]: its holder runs the group no more under the epoch of its word. *)
 Release(v) ==
     /\ lock[v] > 0 /\ word[v].who # Nobody
     /\ word[v].who \in over \/ word[v].epoch < told[word[v].who]
@@ -105,7 +105,7 @@ Seal(v) ==
     /\ sealed' = sealed \cup {v}
     /\ UNCHANGED <<told, over, lock, way, vote, starts>>
 
-(* [Voter.started]. What was granted before is forgotten: it may have been just now. *)
+(* [Voter.restore]. What was granted before is forgotten: it may have been just now. *)
 Start(v) ==
     /\ starts < MaxStarts
     /\ starts' = starts + 1
@@ -118,7 +118,7 @@ Start(v) ==
 
 Uncounted(n) == vote' = [vote EXCEPT ![n] = Nothing] /\ way' = [way EXCEPT ![n] = Nothing]
 
-(* [LeaseHolder.told] *)
+(* [LeaseHolder.withConfig] *)
 Tell(n, e) ==
     /\ told[n] < e
     /\ told' = [told EXCEPT ![n] = e] /\ over' = over \ {n}
@@ -132,7 +132,7 @@ End(n) ==
     /\ Uncounted(n)
     /\ UNCHANGED <<told, word, lock, sealed, starts>>
 
-(* [LeaseHolder.answered] *)
+(* [LeaseHolder.recordResponse] *)
 Hear(n, v) ==
     /\ way[n][v] > 0
     /\ vote' = [vote EXCEPT ![n][v] = Max(@, IF On("a grant counts from the request") THEN way[n][v] ELSE Hold)]

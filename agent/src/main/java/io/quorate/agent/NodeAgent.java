@@ -94,9 +94,9 @@ final class NodeAgent implements AutoCloseable {
         try {
             agent.told(duty);
         } catch (IOException e) {
-            LOG.error("group {} is told again in the next round, as it can't be written down: {}", duty.group(),
+            LOG.error("group {} is told again in the next round, as it can't be written down: {}", duty.groupUid(),
                     e.toString());
-            duties.again(duty.group());
+            duties.again(duty.groupUid());
         }
     }
 

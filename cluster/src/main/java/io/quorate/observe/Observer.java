@@ -159,7 +159,7 @@ public final class Observer {
                 readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights,
                 fit(namespace, made, others),
                 surroundings.of(group, declared, record, seen.sights.values(), asked,
-                        testimony(declared.uid(), record, pods), record.mandate().filter(m -> !m.withdrawn())
+                        testimony(declared.uid(), record, pods), record.mandate().filter(m -> !m.isWithdrawn())
                                 .map(_ -> SharedVolumes.of(api, pods)).orElse(Set.of()),
                         refusing, now));
         return Optional.of(new Observation(group, quorums.answered(state, group, seen.nodes), recorded.uid(),
@@ -167,7 +167,7 @@ public final class Observer {
     }
 
     private AgentObservations testimony(String uid, GroupRecord record, List<Pod> pods) {
-        return agents.testimony(uid, record).with(pods.stream().anyMatch(AgentCsiDriver::asked));
+        return agents.observations(uid, record).withAgentVolume(pods.stream().anyMatch(AgentCsiDriver::asked));
     }
 
     /** A storage may know an epoch as fencing token: a group made anew over what runs begins above it. */

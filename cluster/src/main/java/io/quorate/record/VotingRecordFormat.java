@@ -21,7 +21,7 @@ public final class VotingRecordFormat {
     record MandateJson(long epoch, VotingConfigJson licence, Set<String> pods) {}
 
     static String write(VotingRecord mandate) {
-        return Json.write(new MandateJson(mandate.epoch(), mandate.licence().map(VotingConfigJson::of).orElse(null),
+        return Json.write(new MandateJson(mandate.epoch(), mandate.config().map(VotingConfigJson::of).orElse(null),
                 new TreeSet<>(mandate.pods())));
     }
 
@@ -31,7 +31,7 @@ public final class VotingRecordFormat {
             var read = Field.present("votes", Json.read(text, new TypeReference<MandateJson>() {
             }));
             return new VotingRecord(Field.epoch("epoch", read.epoch()),
-                    Optional.ofNullable(read.licence()).map(VotingConfigJson::licence),
+                    Optional.ofNullable(read.licence()).map(VotingConfigJson::toConfig),
                     Field.present("pods", read.pods()));
         } catch (JsonProcessingException e) {
             throw UnreadableRecord.annotation(ANNOTATION, text, Json.words(e));

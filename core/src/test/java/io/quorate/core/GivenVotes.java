@@ -33,11 +33,11 @@ final class GivenVotes {
     }
 
     /**
-     * {@code halts db-0}, {@code loose db-0}, {@code withdrawn UNREACHED}, {@code outdated}, {@code apart n202}, {@code absent n208}, {@code troubled n208}, {@code there}, {@code awaited}, {@code epoch 7}, {@code voteless 45s}; {@code free}, {@code asked}, {@code sealed}: the licence of the
+     * {@code halts db-0}, {@code loose db-0}, {@code withdrawn PEERS_UNREACHABLE}, {@code outdated}, {@code apart n202}, {@code absent n208}, {@code troubled n208}, {@code there}, {@code awaited}, {@code epoch 7}, {@code voteless 45s}; {@code free}, {@code asked}, {@code sealed}: the licence of the
      * record's epoch.
      */
     static AgentObservations testimony(List<String> said, long epoch, List<String> owners) {
-        var licence = Optional.of(owners).filter(o -> o.size() >= VotingConfig.FEWEST).map(o -> licence(epoch, o));
+        var licence = Optional.of(owners).filter(o -> o.size() >= VotingConfig.MIN_VOTERS).map(o -> licence(epoch, o));
         return new AgentObservations(first(said, "epoch ").map(Long::parseLong).orElse(0L),
                 first(said, "halts ").map(p -> new VotingRecord(epoch, licence, Set.copyOf(Given.names(p)))),
                 first(said, "loose ").map(p -> Set.copyOf(Given.names(p))).orElse(Set.of()),

@@ -67,9 +67,9 @@ final class Invariants {
     private Surroundings voteless() {
         var now = state.surroundings();
         var said = now.testimony();
-        var free = new AgentObservations(said.epoch(), said.guards(), said.loose(), said.withdrawal(), said.outdated(),
-                said.apart(), said.absent(), said.there(), said.awaited(),
-                before.mandate().flatMap(VotingRecord::licence), said.voteless(), said.asked(), said.sealed());
+        var free = new AgentObservations(said.newerEpoch(), said.guarded(), said.unguardedPods(), said.withdrawal(), said.votersOutdated(),
+                said.isolatedNodes(), said.unavailableAgents(), said.allAgentsAvailable(), said.podHasAgentVolume(),
+                before.mandate().flatMap(VotingRecord::config), said.votesFreeFor(), said.sealRequested(), said.sealedConfig());
         return new Surroundings(now.objects(), now.sufficient(), now.window(), now.others(), now.rivals(),
                 now.relocations(), free, now.shared(), now.wrong(), now.refusing());
     }
@@ -196,8 +196,8 @@ final class Invariants {
     /** Its node halts it without votes, and will get none any more; what it wrote disturbs nobody. */
     private boolean sealed(String pod) {
         var around = state.surroundings();
-        return before.mandate().filter(m -> m.pods().contains(pod)).flatMap(VotingRecord::licence)
-                .filter(l -> around.testimony().sealed().filter(l::equals).isPresent()).isPresent()
+        return before.mandate().filter(m -> m.pods().contains(pod)).flatMap(VotingRecord::config)
+                .filter(l -> around.testimony().sealedConfig().filter(l::equals).isPresent()).isPresent()
                 && (!around.shared().contains(pod) && !state.declared().fencing().named()
                         || state.declared().accepts(Evidence.Kind.SelfFenced));
     }

@@ -8,4 +8,4 @@ record:
   votes: [db-0]
 pods:
   db-0: on n202, held, epoch 1, ready
-agents: [halts db-0, withdrawn UNREACHED]
+agents: [halts db-0, withdrawn PEERS_UNREACHABLE]

@@ -47,10 +47,10 @@ public final class AgentRegistry implements Agents {
      * @param groups what its node says of each, by uid
      * @param trouble why it can't write down what it is told; "" if it can
      */
-    private record Heard(AssignmentPlanner.Agent agent, Map<String, SyncRequest.Group> groups, String trouble) {
+    private record Heard(AssignmentPlanner.Agent agent, Map<String, SyncRequest.GroupState> groups, String trouble) {
 
         Optional<VotingConfig> lives(String group) {
-            return Optional.ofNullable(groups.get(group)).flatMap(SyncRequest.Group::lives);
+            return Optional.ofNullable(groups.get(group)).flatMap(SyncRequest.GroupState::config);
         }
 
         /** Whether its groups are told the same of both. */
@@ -59,9 +59,9 @@ public final class AgentRegistry implements Agents {
         }
 
         /** Whether it had the votes that a group runs by now. */
-        boolean holds(SyncRequest.Group known) {
+        boolean holds(SyncRequest.GroupState known) {
             var before = groups.get(known.uid());
-            return before != null && before.held() && before.lives().equals(known.lives());
+            return before != null && before.leaseHeld() && before.config().equals(known.config());
         }
 
         private Set<VotingConfig> lives() {
@@ -109,7 +109,7 @@ public final class AgentRegistry implements Agents {
     }
 
     /** A group was looked at. */
-    public synchronized void seen(Declaration declared, GroupRecord record) {
+    public synchronized void updateGroup(Declaration declared, GroupRecord record) {
         var before = Optional.ofNullable(groups.get(declared.uid()));
         if (before.filter(g -> g.record().equals(record) && g.declared().quorum().equals(declared.quorum()))
                 .isEmpty()) {
@@ -119,7 +119,7 @@ public final class AgentRegistry implements Agents {
     }
 
     /** A group is gone. */
-    public synchronized void gone(String uid) {
+    public synchronized void removeGroup(String uid) {
         reach.forget(uid);
         said.remove(uid);
         apart.values().forEach(a -> a.groups().remove(uid));
@@ -145,7 +145,7 @@ public final class AgentRegistry implements Agents {
     /** A node's agent asks: whether another does so under the same name. */
     synchronized Optional<DuplicateNodeDetector.Clash> clash(String node, SyncRequest report) {
         return namesakes.asks(AssignmentPlanner.Agent.of(node, report).member(), report.address(),
-                Lists.any(report.groups(), g -> !g.guards().isEmpty() || !g.loose().isEmpty()));
+                Lists.any(report.groups(), g -> !g.guardedPods().isEmpty() || !g.unguardedPods().isEmpty()));
     }
 
     /**
@@ -153,8 +153,8 @@ public final class AgentRegistry implements Agents {
      * groups of which something else is known now.
      */
     synchronized List<Declaration> heard(String node, SyncRequest report) {
-        var heard = new Heard(AssignmentPlanner.Agent.of(node, report), report.byUid(),
-                Objects.requireNonNullElse(report.trouble(), ""));
+        var heard = new Heard(AssignmentPlanner.Agent.of(node, report), report.groupsByUid(),
+                Objects.requireNonNullElse(report.error(), ""));
         var before = agents.put(node, heard);
         apart.remove(node);
         if (before == null || !before.equivalent(heard)) {
@@ -163,7 +163,7 @@ public final class AgentRegistry implements Agents {
         reach.asks(heard.agent().member());
         report.groups().stream().filter(g -> active(node, g))
                 .forEach(g -> reaches(node, g, before != null && before.holds(g)));
-        report.groups().stream().filter(SyncRequest.Group::free).flatMap(g -> early(g.uid()))
+        report.groups().stream().filter(SyncRequest.GroupState::hasFreeVote).flatMap(g -> early(g.uid()))
                 .forEach(v -> box(v.node()).wake());
         return report.groups().stream().map(g -> groups.get(g.uid())).filter(Objects::nonNull)
                 .filter(this::news).map(Group::declared).toList();
@@ -173,19 +173,19 @@ public final class AgentRegistry implements Agents {
     Stream<Member> early(String uid) {
         var active = Optional.ofNullable(groups.get(uid)).flatMap(g -> g.record().claim())
                 .map(c -> agents.get(c.node()))
-                .filter(h -> says(uid, h.agent().member(), SyncRequest.Group::held));
+                .filter(h -> says(uid, h.agent().member(), SyncRequest.GroupState::leaseHeld));
         return active.stream().flatMap(h -> h.lives(uid).stream().flatMap(l -> l.voters().stream())
-                .filter(v -> says(uid, v, SyncRequest.Group::free) && !reach.later(v, h.agent().member())));
+                .filter(v -> says(uid, v, SyncRequest.GroupState::hasFreeVote) && !reach.later(v, h.agent().member())));
     }
 
-    private void reaches(String node, SyncRequest.Group known, boolean heldBefore) {
-        var licence = known.lives().orElseThrow();
-        if (known.reaches() != null && reach.loses(known.uid(), licence, known.held(), heldBefore,
-                known.reaches())) {
+    private void reaches(String node, SyncRequest.GroupState known, boolean heldBefore) {
+        var licence = known.config().orElseThrow();
+        if (known.majorityReachable() != null && reach.loses(known.uid(), licence, known.leaseHeld(), heldBefore,
+                known.majorityReachable())) {
             licence.voters().forEach(v -> box(v.node()).wake());
         }
-        reach.hears(known.uid(), licence, known.held(),
-                v -> says(known.uid(), v, w -> w.free() || w.vote().equals(node)));
+        reach.hears(known.uid(), licence, known.leaseHeld(),
+                v -> says(known.uid(), v, w -> w.hasFreeVote() || w.votedFor().equals(node)));
     }
 
     private boolean news(Group group) {
@@ -193,21 +193,21 @@ public final class AgentRegistry implements Agents {
         var before = said.getOrDefault(uid, AgentObservations.NONE);
         var now = say(uid, group.record());
         var runs = group.record().held().isPresent();
-        return !now.news(runs).equals(before.news(runs));
+        return !now.reconcileTriggers(runs).equals(before.reconcileTriggers(runs));
     }
 
     /** Only the node that is to run a group now can say whether it has the votes. */
-    private boolean active(String node, SyncRequest.Group known) {
+    private boolean active(String node, SyncRequest.GroupState known) {
         return Optional.ofNullable(groups.get(known.uid())).map(Group::record)
-                .filter(r -> known.lives().filter(l -> l.epoch() == r.epoch()).isPresent())
+                .filter(r -> known.config().filter(l -> l.epoch() == r.epoch()).isPresent())
                 .flatMap(GroupRecord::claim).filter(c -> c.node().equals(node)).isPresent();
     }
 
     @Override
-    public synchronized AgentObservations testimony(String uid, GroupRecord record) {
+    public synchronized AgentObservations observations(String uid, GroupRecord record) {
         var now = say(uid, record);
         said.put(uid, now);
-        now.apart()
+        now.isolatedNodes()
                 .forEach(n -> apart.computeIfAbsent(n, _ -> new Apart(clock.get(), new HashSet<>())).groups().add(uid));
         return now;
     }
@@ -215,40 +215,40 @@ public final class AgentRegistry implements Agents {
     private AgentObservations say(String uid, GroupRecord record) {
         var active = record.claim().filter(c -> c.epoch() == record.epoch()).map(c -> agents.get(c.node()))
                 .map(h -> h.groups().get(uid));
-        var lives = active.flatMap(SyncRequest.Group::lives).filter(l -> l.epoch() == record.epoch());
-        var licence = record.mandate().flatMap(VotingRecord::licence);
-        var free = licence.filter(l -> l.seals(Lists.filter(l.voters(), reach::lately).stream()
-                .filter(v -> says(uid, v, SyncRequest.Group::free)).toList()));
+        var lives = active.flatMap(SyncRequest.GroupState::config).filter(l -> l.epoch() == record.epoch());
+        var licence = record.mandate().flatMap(VotingRecord::config);
+        var free = licence.filter(l -> l.isSealQuorum(Lists.filter(l.voters(), reach::lately).stream()
+                .filter(v -> says(uid, v, SyncRequest.GroupState::hasFreeVote)).toList()));
         var absent = nodes(record).stream().filter(n -> !lately(n) || !agents.get(n).trouble().isEmpty())
                 .collect(Collectors.toMap(n -> n, n -> lately(n) ? agents.get(n).trouble() : ""));
         return new AgentObservations(
                 nodes(record).stream().map(agents::get).filter(Objects::nonNull).map(h -> h.groups().get(uid))
-                        .filter(Objects::nonNull).mapToLong(SyncRequest.Group::epoch).filter(e -> e > record.epoch())
+                        .filter(Objects::nonNull).mapToLong(SyncRequest.GroupState::epoch).filter(e -> e > record.epoch())
                         .max().orElse(0),
-                lives.map(l -> new VotingRecord(l.epoch(), Optional.of(l), active.orElseThrow().guards()))
+                lives.map(l -> new VotingRecord(l.epoch(), Optional.of(l), active.orElseThrow().guardedPods()))
                         .filter(m -> !m.pods().isEmpty()),
-                active.map(SyncRequest.Group::loose).orElse(Set.of()),
+                active.map(SyncRequest.GroupState::unguardedPods).orElse(Set.of()),
                 lives.flatMap(_ -> withdrawal(uid, record)),
                 outdated(uid, record, lives, active),
                 apart(uid, free.filter(l -> l.epoch() == record.epoch()).flatMap(l -> record.claim().map(Claim::node)
                         .filter(n -> unheard(n, uid, l)))),
                 absent, terms.isPresent() && absent.isEmpty(), false, free, reach.voteless(uid, free),
                 licence.isPresent() && Optional.ofNullable(groups.get(uid)).flatMap(Group::sealing).equals(licence),
-                licence.filter(l -> l.seals(l.voters().stream()
-                        .filter(v -> says(uid, v, g -> g.sealed() >= l.epoch())).toList())));
+                licence.filter(l -> l.isSealQuorum(l.voters().stream()
+                        .filter(v -> says(uid, v, g -> g.sealedEpoch() >= l.epoch())).toList())));
     }
 
     private Optional<AgentObservations.Withdrawal> withdrawal(String uid, GroupRecord record) {
         return terms.isEmpty()
                 ? Optional.of(AgentObservations.Withdrawal.LEAVING)
-                : Optional.of(AgentObservations.Withdrawal.UNREACHED).filter(_ -> !reach.counts(uid, record.epoch()));
+                : Optional.of(AgentObservations.Withdrawal.PEERS_UNREACHABLE).filter(_ -> !reach.counts(uid, record.epoch()));
     }
 
     /** Votes that were withdrawn may count again once the active node reaches the others, but only under a new epoch. */
     private boolean outdated(String uid, GroupRecord record, Optional<VotingConfig> lives,
-            Optional<SyncRequest.Group> active) {
+            Optional<SyncRequest.GroupState> active) {
         var possible = record.withoutVotes()
-                ? active.filter(SyncRequest.Group::reachesOthers).isPresent() && reach.rested(uid)
+                ? active.filter(SyncRequest.GroupState::reachesMajority).isPresent() && reach.rested(uid)
                 : lives.isPresent();
         if (!possible || record.claim().map(Claim::node).filter(this::lately).isEmpty()) {
             return false;
@@ -260,7 +260,7 @@ public final class AgentRegistry implements Agents {
         }
         var next = group.flatMap(g -> terms.flatMap(
                 t -> AssignmentPlanner.licence(g.declared(), record, known(record.owners().stream()), lives, t)));
-        return next.filter(l -> l.grants(Lists.filter(l.voters(), reach::lately))).isPresent()
+        return next.filter(l -> l.isMajority(Lists.filter(l.voters(), reach::lately))).isPresent()
                 && (record.withoutVotes() || !next.equals(lives));
     }
 
@@ -283,9 +283,9 @@ public final class AgentRegistry implements Agents {
         var heard = agents.get(active);
         return heard == null
                 ? reach.settled()
-                : Optional.ofNullable(heard.groups().get(uid)).filter(SyncRequest.Group::held)
-                        .flatMap(SyncRequest.Group::lives).filter(licence::equals).isPresent()
-                        && licence.seals(Lists.filter(licence.voters(), v -> says(uid, v, SyncRequest.Group::free)
+                : Optional.ofNullable(heard.groups().get(uid)).filter(SyncRequest.GroupState::leaseHeld)
+                        .flatMap(SyncRequest.GroupState::config).filter(licence::equals).isPresent()
+                        && licence.isSealQuorum(Lists.filter(licence.voters(), v -> says(uid, v, SyncRequest.GroupState::hasFreeVote)
                                 && reach.later(v, heard.agent().member())));
     }
 
@@ -293,7 +293,7 @@ public final class AgentRegistry implements Agents {
         return Optional.ofNullable(agents.get(node)).filter(h -> reach.lately(h.agent().member())).isPresent();
     }
 
-    private boolean says(String uid, Member voter, Predicate<SyncRequest.Group> what) {
+    private boolean says(String uid, Member voter, Predicate<SyncRequest.GroupState> what) {
         return Optional.ofNullable(agents.get(voter.node())).filter(h -> h.agent().member().equals(voter))
                 .map(h -> h.groups().get(uid)).filter(what).isPresent();
     }
@@ -302,9 +302,9 @@ public final class AgentRegistry implements Agents {
         var uid = group.declared().uid();
         var record = group.record();
         var nodes = nodes(record);
-        var licence = record.mandate().flatMap(VotingRecord::licence).filter(l -> l.epoch() == record.epoch())
+        var licence = record.mandate().flatMap(VotingRecord::config).filter(l -> l.epoch() == record.epoch())
                 .or(() -> learnt(uid, record)).or(group::licence);
-        var voters = Stream.concat(licence.stream(), record.mandate().flatMap(VotingRecord::licence).stream())
+        var voters = Stream.concat(licence.stream(), record.mandate().flatMap(VotingRecord::config).stream())
                 .flatMap(l -> l.voters().stream()).map(Member::node);
         var known = known(Stream.concat(nodes.stream(), voters));
         var sealing = group.sealing().filter(l -> doubtful(record, l));
@@ -314,7 +314,7 @@ public final class AgentRegistry implements Agents {
         left.removeAll(orders.keySet());
         left.forEach(n -> box(n).remove(uid));
         orders.forEach((node, duty) -> box(node).put(duty));
-        var given = orders.values().stream().flatMap(d -> d.licence().stream()).findFirst();
+        var given = orders.values().stream().flatMap(d -> d.config().stream()).findFirst();
         var before = Optional.ofNullable(groups.put(uid, new Group(group.declared(), record, given.or(() -> licence),
                 sealing, Set.copyOf(orders.keySet()))));
         before.map(g -> nodes(g.record())).orElse(Set.of()).forEach(n -> byNode.get(n).remove(uid));
@@ -323,7 +323,7 @@ public final class AgentRegistry implements Agents {
 
     /** Whether anything that ran by a licence is not proven to have stopped. */
     private static boolean doubtful(GroupRecord record, VotingConfig licence) {
-        return record.mandate().filter(m -> m.licence().equals(Optional.of(licence)))
+        return record.mandate().filter(m -> m.config().equals(Optional.of(licence)))
                 .filter(m -> Lists.any(record.unsettled(), i -> m.pods().contains(i.podUid()))).isPresent();
     }
 

@@ -113,9 +113,9 @@ public final class AgentSyncHandler implements HttpHandler {
         var clash = leader.book().clash(node, report);
         var refusal = clash.filter(c -> !c.first()).map(DuplicateNodeDetector.Clash::words);
         if (refusal.isEmpty()) {
-            leader.book().heard(node, clash.map(c -> report.withTrouble(c.words())).orElse(report))
+            leader.book().heard(node, clash.map(c -> report.withError(c.words())).orElse(report))
                     .forEach(leader::look);
-            leader.heard(report.known().isEmpty());
+            leader.heard(report.knownVersion().isEmpty());
         }
         return refusal;
     }
@@ -127,7 +127,7 @@ public final class AgentSyncHandler implements HttpHandler {
      */
     public static SyncResponse tell(Leader leader, String node, SyncRequest report, InetSocketAddress here,
             Duration patience) throws InterruptedException {
-        var told = leader.book().await(node, report.known(), patience);
+        var told = leader.book().await(node, report.knownVersion(), patience);
         var untold = report.groups().stream().filter(g -> !told.duties().containsKey(g.uid())).toList();
         return SyncResponse.of(here, told.version(), told.duties().values(),
                 // A node that votes on an epoch goes on to do so until there is a later one.
@@ -135,8 +135,8 @@ public final class AgentSyncHandler implements HttpHandler {
                 uids(untold, g -> leader.book().epoch(g.uid()).isEmpty() && leader.gone(g.name(), g.uid())));
     }
 
-    private static List<String> uids(List<SyncRequest.Group> groups, Predicate<SyncRequest.Group> which) {
-        return groups.stream().filter(which).map(SyncRequest.Group::uid).toList();
+    private static List<String> uids(List<SyncRequest.GroupState> groups, Predicate<SyncRequest.GroupState> which) {
+        return groups.stream().filter(which).map(SyncRequest.GroupState::uid).toList();
     }
 
     private static void answer(HttpExchange exchange, int code, String text) throws IOException {

@@ -60,7 +60,7 @@ public final class AssignmentPlanner {
         // Who votes goes on to do so though it is an owner no more, until the active node has others' votes.
         var nodes = new TreeSet<>(record.owners());
         licence.stream()
-                .flatMap(l -> Stream.concat(Stream.of(l), record.mandate().flatMap(VotingRecord::licence).stream()))
+                .flatMap(l -> Stream.concat(Stream.of(l), record.mandate().flatMap(VotingRecord::config).stream()))
                 .flatMap(l -> l.voters().stream()).map(Member::node).forEach(nodes::add);
         runs.map(Claim::node).ifPresent(nodes::add);
         nodes.retainAll(agents.keySet());
@@ -103,7 +103,7 @@ public final class AssignmentPlanner {
             Optional<VotingConfig> before) {
         // A lost node's agent may never have been heard by this operator: then it is who it was when it voted last.
         var members = new HashMap<String, Member>();
-        Stream.concat(record.mandate().flatMap(VotingRecord::licence).stream(), before.stream())
+        Stream.concat(record.mandate().flatMap(VotingRecord::config).stream(), before.stream())
                 .flatMap(l -> l.voters().stream()).forEach(v -> members.put(v.node(), v));
         agents.forEach((node, agent) -> members.put(node, agent.member()));
         return byVotes(declared, record) && members.keySet().containsAll(record.owners())
@@ -116,7 +116,7 @@ public final class AssignmentPlanner {
         var quorum = declared.quorum();
         // With the control plane as witness half of them are enough, and it votes with no node.
         var half = quorum.witness() && record.owners().size() % 2 == 0;
-        return record.owners().size() >= VotingConfig.FEWEST && !half
+        return record.owners().size() >= VotingConfig.MIN_VOTERS && !half
                 && quorum.rule() == QuorumPolicy.Rule.MAJORITY && quorum.onLoss() == QuorumPolicy.OnLoss.SUSPEND;
     }
 }

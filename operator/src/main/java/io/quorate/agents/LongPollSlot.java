@@ -33,7 +33,7 @@ final class LongPollSlot {
     void put(Assignment duty) {
         lock.lock();
         try {
-            if (!duty.equals(duties.put(duty.group(), duty))) {
+            if (!duty.equals(duties.put(duty.groupUid(), duty))) {
                 change();
             }
         } finally {

@@ -89,7 +89,7 @@ final class PeerConnectivity {
             return false;
         }
         var since = known.map(Cut::since).orElse(now);
-        var there = known.flatMap(Cut::there).or(() -> Optional.of(now).filter(_ -> licence.grants(licence.voters()
+        var there = known.flatMap(Cut::there).or(() -> Optional.of(now).filter(_ -> licence.isMajority(licence.voters()
                 .stream().filter(v -> asked.getOrDefault(v, Duration.ZERO).compareTo(since) >= 0).toList())));
         cut.put(uid, new Cut(licence, since, there));
         if (!reaches && there.filter(t -> now.minus(t).compareTo(ROUND) >= 0).isPresent()) {
@@ -114,12 +114,12 @@ final class PeerConnectivity {
     void hears(String uid, VotingConfig licence, boolean held, Predicate<Member> willing) {
         var now = clock.get();
         var there = licence.voters().stream().filter(this::lately).filter(willing).toList();
-        if (held || !licence.grants(there) || !counts(uid, licence.epoch())) {
+        if (held || !licence.isMajority(there) || !counts(uid, licence.epoch())) {
             voteless.remove(uid);
             return;
         }
         // After a start voters say nothing for as long as what they granted before may count.
-        var patience = licence.terms().lock().multipliedBy(2).plusSeconds(20);
+        var patience = licence.timing().lock().multipliedBy(2).plusSeconds(20);
         if (now.minus(voteless.computeIfAbsent(uid, _ -> now)).compareTo(patience) >= 0) {
             withdraw(uid, licence, FIRST_REST);
         }
@@ -142,7 +142,7 @@ final class PeerConnectivity {
             idle.remove(uid);
             return Duration.ZERO;
         }
-        return clock.get().minus(idle.computeIfAbsent(uid, _ -> clock.get())).plus(free.get().terms().lock());
+        return clock.get().minus(idle.computeIfAbsent(uid, _ -> clock.get())).plus(free.get().timing().lock());
     }
 
     /** Whether the votes of a group's nodes are to count under an epoch. */

@@ -91,7 +91,7 @@ public final class GroupReconciler implements Reconciler<ResourceGroup>, Cleaner
         if (plan.filter(Plan::released).isPresent()) {
             looks.forget(group.getMetadata().getNamespace(), group.getMetadata().getName());
             wakeups.neighbours(group);
-            agents.ifPresent(b -> b.gone(group.getMetadata().getUid()));
+            agents.ifPresent(b -> b.removeGroup(group.getMetadata().getUid()));
             release.accept(group);
             return DeleteControl.noFinalizerRemoval();
         }
@@ -122,7 +122,7 @@ public final class GroupReconciler implements Reconciler<ResourceGroup>, Cleaner
             var seen = decided.get().seen();
             var plan = decided.get().plan();
             if (seen.state().recorded() instanceof Recorded.Present(var record, var _)) {
-                agents.ifPresent(b -> b.seen(seen.state().declared(), record));
+                agents.ifPresent(b -> b.updateGroup(seen.state().declared(), record));
             }
             if (plan.steps().isEmpty()) {
                 var awaited = plan.report().fences();

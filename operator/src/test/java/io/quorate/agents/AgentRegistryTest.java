@@ -38,38 +38,38 @@ class AgentRegistryTest {
 
     private void seen(String given) {
         var state = Given.of(given);
-        book.seen(state.declared(), ((Recorded.Present) state.recorded()).record());
+        book.updateGroup(state.declared(), ((Recorded.Present) state.recorded()).record());
     }
 
     private void heard(int node) { heard(node, List.of()); }
 
-    private List<Declaration> heard(int node, List<SyncRequest.Group> knows) {
+    private List<Declaration> heard(int node, List<SyncRequest.GroupState> knows) {
         now = now.plusMillis(1);
         return book.heard("w" + node, new SyncRequest(node, "10.0.0." + node, 7412, "", knows, null));
     }
 
-    private static SyncRequest.Group runs(boolean held, String... guards) {
-        return new SyncRequest.Group(GROUP, "shop/orders-db", 2, VotingConfigJson.of(LICENCE), held, Set.of(guards),
+    private static SyncRequest.GroupState runs(boolean held, String... guards) {
+        return new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, VotingConfigJson.of(LICENCE), held, Set.of(guards),
                 Set.of(), "w1", 0, true);
     }
 
     /** It still has its votes, and the others answer no more. */
-    private static SyncRequest.Group cut() {
-        return new SyncRequest.Group(GROUP, "shop/orders-db", 2, VotingConfigJson.of(LICENCE), true, Set.of("db-0"),
+    private static SyncRequest.GroupState cut() {
+        return new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, VotingConfigJson.of(LICENCE), true, Set.of("db-0"),
                 Set.of(), "w1", 0, false);
     }
 
-    private static SyncRequest.Group votes(boolean free, long sealed) {
+    private static SyncRequest.GroupState votes(boolean free, long sealed) {
         return votes(2, free ? "" : "w1", sealed);
     }
 
-    private static SyncRequest.Group votes(long epoch, String node, long sealed) {
-        return new SyncRequest.Group(GROUP, "shop/orders-db", epoch, null, false, Set.of(), Set.of(), node, sealed,
+    private static SyncRequest.GroupState votes(long epoch, String node, long sealed) {
+        return new SyncRequest.GroupState(GROUP, "shop/orders-db", epoch, null, false, Set.of(), Set.of(), node, sealed,
                 null);
     }
 
     private AgentObservations said(String given) {
-        return book.testimony(GROUP, ((Recorded.Present) Given.of(given).recorded()).record());
+        return book.observations(GROUP, ((Recorded.Present) Given.of(given).recorded()).record());
     }
 
     private LongPollSlot.Content told(int node) throws InterruptedException {
@@ -82,8 +82,8 @@ class AgentRegistryTest {
         var other = told(4);
         seen(AssignmentPlannerTest.RUNS);
 
-        assertThat(told(1).duties().get(GROUP).licence()).contains(LICENCE);
-        assertThat(told(2).duties().get(GROUP).licence()).isEmpty();
+        assertThat(told(1).duties().get(GROUP).config()).contains(LICENCE);
+        assertThat(told(2).duties().get(GROUP).config()).isEmpty();
         assertThat(told(2).duties().get(GROUP).key()).isEqualTo("key of " + GROUP);
         assertThat(told(4)).isEqualTo(other);
 
@@ -105,7 +105,7 @@ class AgentRegistryTest {
             seen(AssignmentPlannerTest.RUNS);
         }
 
-        assertThat(told(1).duties().get(GROUP).licence()).as("the third owner's agent is not heard yet")
+        assertThat(told(1).duties().get(GROUP).config()).as("the third owner's agent is not heard yet")
                 .contains(LICENCE);
     }
 
@@ -117,7 +117,7 @@ class AgentRegistryTest {
         assertThat(told(3).duties()).isEmpty();
         assertThat(told(4).duties()).containsOnlyKeys(GROUP);
 
-        book.gone(GROUP);
+        book.removeGroup(GROUP);
         assertThat(told(1).duties()).isEmpty();
         assertThat(told(4).duties()).isEmpty();
     }
@@ -137,16 +137,16 @@ class AgentRegistryTest {
         }
 
         assertThat(said(AssignmentPlannerTest.RUNS).withdrawal())
-                .isEqualTo(Optional.of(AgentObservations.Withdrawal.UNREACHED).filter(_ -> there > 1));
-        assertThat(told(1).duties().get(GROUP).licence()).as("that is written down first").contains(LICENCE);
+                .isEqualTo(Optional.of(AgentObservations.Withdrawal.PEERS_UNREACHABLE).filter(_ -> there > 1));
+        assertThat(told(1).duties().get(GROUP).config()).as("that is written down first").contains(LICENCE);
 
         seen(AssignmentPlannerTest.RUNS + "  votes: withdrawn");
         assertThat(told(1).duties().get(GROUP)).returns(true, Assignment::withdrawn)
-                .returns(Optional.empty(), Assignment::licence)
+                .returns(Optional.empty(), Assignment::config)
                 .satisfies(d -> assertThat(d.pods()).isNotEmpty());
 
         seen(AssignmentPlannerTest.RUNS.replace("epoch: 2", "epoch: 3"));
-        assertThat(told(1).duties().get(GROUP).licence()).isPresent();
+        assertThat(told(1).duties().get(GROUP).config()).isPresent();
     }
 
     /** Else the operator would hear of them after 20 s. */
@@ -213,10 +213,10 @@ class AgentRegistryTest {
 
         assertThat(book.heard("w2", new SyncRequest(2, "10.0.0.2", 7412, "", List.of(runs(false)),
                 "/var/lib/quorate is full"))).as("also a group that runs is told").isNotEmpty();
-        assertThat(said(AssignmentPlannerTest.RUNS).absent()).isEqualTo(Map.of("w2", "/var/lib/quorate is full"));
+        assertThat(said(AssignmentPlannerTest.RUNS).unavailableAgents()).isEqualTo(Map.of("w2", "/var/lib/quorate is full"));
 
         heard(2);
-        assertThat(said(AssignmentPlannerTest.RUNS).absent()).isEmpty();
+        assertThat(said(AssignmentPlannerTest.RUNS).unavailableAgents()).isEmpty();
     }
 
     /** A port was opened, or agents are to stay after all. */
@@ -226,10 +226,10 @@ class AgentRegistryTest {
         Stream.of(1, 2, 3).forEach(this::heard);
         var without = AssignmentPlannerTest.RUNS + "  votes: withdrawn";
         seen(without);
-        heard(1, List.of(new SyncRequest.Group(GROUP, "shop/orders-db", 2, null, false, Set.of(), Set.of(), "", 0,
+        heard(1, List.of(new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, null, false, Set.of(), Set.of(), "", 0,
                 reach)));
 
-        assertThat(said(without).outdated()).isEqualTo(reach);
+        assertThat(said(without).votersOutdated()).isEqualTo(reach);
     }
 
     /** Whatever kept votes away, be it a full disk, may still be there. */
@@ -244,13 +244,13 @@ class AgentRegistryTest {
         }
         var without = AssignmentPlannerTest.RUNS + "  votes: withdrawn";
         seen(without);
-        assertThat(said(without).outdated()).isFalse();
+        assertThat(said(without).votersOutdated()).isFalse();
 
         now = now.plusMinutes(10);
         heard(1, List.of(runs(false)));
         heard(2);
 
-        assertThat(said(without).outdated()).isTrue();
+        assertThat(said(without).votersOutdated()).isTrue();
     }
 
     /** As after a restored backup: the operator knows nothing of what runs elsewhere, and the others do. */
@@ -266,7 +266,7 @@ class AgentRegistryTest {
 
         assertThat(said(AssignmentPlannerTest.RUNS)).returns(Optional.empty(), AgentObservations::withdrawal).returns(
                 7L,
-                AgentObservations::epoch);
+                AgentObservations::newerEpoch);
     }
 
     @Test
@@ -277,7 +277,7 @@ class AgentRegistryTest {
         assertThat(heard(2, List.of(runs(true, "db-0")))).as("it is to run elsewhere").isEmpty();
         assertThat(heard(1, List.of(runs(true, "db-0")))).extracting(Declaration::uid).containsExactly(GROUP);
 
-        assertThat(said(AssignmentPlannerTest.RUNS).guards())
+        assertThat(said(AssignmentPlannerTest.RUNS).guarded())
                 .contains(new VotingRecord(2, Optional.of(LICENCE), Set.of("db-0")));
         assertThat(heard(1, List.of(runs(true, "db-0")))).isEmpty();
     }
@@ -289,25 +289,25 @@ class AgentRegistryTest {
         var voted = AssignmentPlannerTest.RUNS + "  votes: [db-0]";
         seen(voted);
         heard(2, List.of(votes(true, 0)));
-        assertThat(said(voted).free()).isEmpty();
+        assertThat(said(voted).sealableConfig()).isEmpty();
         heard(3, List.of(votes(true, 0)));
-        assertThat(said(voted).free()).contains(LICENCE);
-        assertThat(said(voted).asked()).isFalse();
+        assertThat(said(voted).sealableConfig()).contains(LICENCE);
+        assertThat(said(voted).sealRequested()).isFalse();
 
         book.seal(GROUP, LICENCE);
 
-        assertThat(said(voted).asked()).isTrue();
-        assertThat(told(2).duties().get(GROUP).sealed()).isEqualTo(2);
+        assertThat(said(voted).sealRequested()).isTrue();
+        assertThat(told(2).duties().get(GROUP).epochToSeal()).isEqualTo(2);
         heard(2, List.of(votes(true, 2)));
         book.heard("w3", new SyncRequest(99, "10.0.0.3", 7412, "", List.of(votes(true, 2)), null));
-        assertThat(said(voted).sealed()).as("the third has lost its disk").isEmpty();
+        assertThat(said(voted).sealedConfig()).as("the third has lost its disk").isEmpty();
         heard(3, List.of(votes(true, 1)));
-        assertThat(said(voted).sealed()).as("it has sealed an earlier epoch").isEmpty();
+        assertThat(said(voted).sealedConfig()).as("it has sealed an earlier epoch").isEmpty();
         heard(3, List.of(votes(true, 2)));
-        assertThat(said(voted).sealed()).contains(LICENCE);
+        assertThat(said(voted).sealedConfig()).contains(LICENCE);
 
         seen(voted.replace("db-0 on w1", "db-0 on w1, stopped SelfFenced"));
-        assertThat(told(2).duties().get(GROUP).sealed()).as("nothing is left to prove").isZero();
+        assertThat(told(2).duties().get(GROUP).epochToSeal()).as("nothing is left to prove").isZero();
     }
 
     @Test
@@ -315,13 +315,13 @@ class AgentRegistryTest {
         Stream.of(1, 2, 3).forEach(this::heard);
         seen(AssignmentPlannerTest.RUNS);
         heard(1, List.of(runs(true, "db-0")));
-        assertThat(said(AssignmentPlannerTest.RUNS).outdated()).isFalse();
+        assertThat(said(AssignmentPlannerTest.RUNS).votersOutdated()).isFalse();
 
         var changed = AssignmentPlannerTest.RUNS.replace("w3]}", "w4]}");
         seen(changed);
-        assertThat(said(changed).outdated()).as("the agent of the new one is not heard yet").isFalse();
+        assertThat(said(changed).votersOutdated()).as("the agent of the new one is not heard yet").isFalse();
         heard(4);
-        assertThat(said(changed).outdated()).isTrue();
+        assertThat(said(changed).votersOutdated()).isTrue();
     }
 
     /** Else it would be halted when those are lost that voted before. */
@@ -334,7 +334,7 @@ class AgentRegistryTest {
 
         var changed = AssignmentPlannerTest.RUNS.replace("w2, w3]}", declared);
         seen(changed);
-        assertThat(said(changed).outdated()).isTrue();
+        assertThat(said(changed).votersOutdated()).isTrue();
     }
 
     @ParameterizedTest
@@ -346,7 +346,7 @@ class AgentRegistryTest {
 
         book.heard("w3", new SyncRequest(99, "10.0.0.3", 7412, "", List.of(), null));
 
-        assertThat(said(AssignmentPlannerTest.RUNS).outdated()).isTrue();
+        assertThat(said(AssignmentPlannerTest.RUNS).votersOutdated()).isTrue();
     }
 
     /** One that lives says that it has lost its votes, and its voters are free only after that. */
@@ -358,19 +358,19 @@ class AgentRegistryTest {
         seen(voted);
         heard(1, List.of(runs(true, "db-0")));
         heard(2, List.of(votes(true, 0)));
-        assertThat(said(voted).apart()).isEmpty();
+        assertThat(said(voted).isolatedNodes()).isEmpty();
         if (!silent) {
             heard(1, List.of(runs(false, "db-0")));
         }
         Stream.of(2, 3).forEach(n -> heard(n, List.of(votes(true, 0))));
-        assertThat(said(voted).apart()).isEqualTo(silent ? Set.of("w1") : Set.of());
+        assertThat(said(voted).isolatedNodes()).isEqualTo(silent ? Set.of("w1") : Set.of());
 
         var moved = AssignmentPlannerTest.RUNS.replace("epoch: 2", "epoch: 3").replace("held w1", "held w2");
         seen(moved);
-        assertThat(said(moved).apart()).as("it does not come back with a later claim")
+        assertThat(said(moved).isolatedNodes()).as("it does not come back with a later claim")
                 .isEqualTo(silent ? Set.of("w1") : Set.of());
         heard(1);
-        assertThat(said(moved).apart()).isEmpty();
+        assertThat(said(moved).isolatedNodes()).isEmpty();
     }
 
     /** Its agent may never come back, and its kubelet is well. */
@@ -381,14 +381,14 @@ class AgentRegistryTest {
         seen(voted);
         heard(1, List.of(runs(true, "db-0")));
         Stream.of(2, 3).forEach(n -> heard(n, List.of(votes(true, 0))));
-        assertThat(said(voted).apart()).containsExactly("w1");
+        assertThat(said(voted).isolatedNodes()).containsExactly("w1");
         var moved = AssignmentPlannerTest.RUNS.replace("epoch: 2", "epoch: 3").replace("held w1", "held w2");
         seen(moved);
-        assertThat(said(moved).apart()).containsExactly("w1");
+        assertThat(said(moved).isolatedNodes()).containsExactly("w1");
 
         now = now.plusSeconds(120);
 
-        assertThat(said(moved).apart()).isEmpty();
+        assertThat(said(moved).isolatedNodes()).isEmpty();
     }
 
     /** Once it has votes, what the voters said before that says nothing. */
@@ -401,7 +401,7 @@ class AgentRegistryTest {
 
         heard(1, List.of(runs(true, "db-0")));
 
-        assertThat(said(voted).apart()).isEmpty();
+        assertThat(said(voted).isolatedNodes()).isEmpty();
     }
 
     /** Without them, or without hearing of it, it would be halted. */
@@ -413,7 +413,7 @@ class AgentRegistryTest {
         heard(1, List.of(runs(true, "db-0")));
         var changed = AssignmentPlannerTest.RUNS.replace("w2, w3]}", "w4, w5]}");
         seen(changed);
-        assertThat(said(changed).outdated()).isTrue();
+        assertThat(said(changed).votersOutdated()).isTrue();
 
         now = now.plusSeconds(30);
         heard(there, there == 1 ? List.of(runs(true, "db-0")) : List.of());
@@ -421,7 +421,7 @@ class AgentRegistryTest {
             heard(5);
         }
 
-        assertThat(said(changed).outdated()).isFalse();
+        assertThat(said(changed).votersOutdated()).isFalse();
     }
 
     /** The node that ran it may be that of the last operator. */
@@ -431,12 +431,12 @@ class AgentRegistryTest {
         var voted = AssignmentPlannerTest.RUNS + "  votes: [db-0]";
         seen(voted);
         Stream.of(2, 3).forEach(n -> heard(n, List.of(votes(true, 0))));
-        assertThat(said(voted).apart()).isEmpty();
+        assertThat(said(voted).isolatedNodes()).isEmpty();
 
         now = now.plusSeconds(10);
 
         assertThat(heard(2, List.of(votes(true, 0)))).as("it is looked at anew").isNotEmpty();
-        assertThat(said(voted).apart()).containsExactly("w1");
+        assertThat(said(voted).isolatedNodes()).containsExactly("w1");
     }
 
     /** Where enough are silent nobody knows whether they still vote. */
@@ -449,7 +449,7 @@ class AgentRegistryTest {
 
         now = now.plusSeconds(30);
 
-        assertThat(said(voted).free()).isEmpty();
+        assertThat(said(voted).sealableConfig()).isEmpty();
     }
 
     @Test

@@ -55,7 +55,7 @@ class AgentSyncHandlerTest {
     private boolean leads = true;
     private HttpServer server;
 
-    private static String report(SyncRequest.Group... knows) {
+    private static String report(SyncRequest.GroupState... knows) {
         return Json.write(new SyncRequest(1, "10.0.0.1", 7412, "", List.of(knows), null));
     }
 
@@ -67,7 +67,7 @@ class AgentSyncHandlerTest {
                 token -> Optional.of(token).filter(t -> t.startsWith("token of ")).map(t -> t.substring(9))));
         server.start();
         var state = Given.of("{group: {nodes: [w1, w2, w3]}, record: {epoch: 3, claim: held w1}}");
-        book.seen(state.declared(), ((Recorded.Present) state.recorded()).record());
+        book.updateGroup(state.declared(), ((Recorded.Present) state.recorded()).record());
     }
 
     @AfterEach
@@ -85,26 +85,26 @@ class AgentSyncHandlerTest {
     @Test
     void a_node_hears_of_its_own_groups_alone() throws Exception {
         var own = SyncResponse.read(ask("Bearer token of w1", REPORT).body());
-        assertThat(own.duties()).singleElement().returns("group-uid", Assignment::group);
+        assertThat(own.assignments()).singleElement().returns("group-uid", Assignment::groupUid);
 
-        assertThat(SyncResponse.read(ask("Bearer token of w9", REPORT).body()).duties()).isEmpty();
+        assertThat(SyncResponse.read(ask("Bearer token of w9", REPORT).body()).assignments()).isEmpty();
     }
 
     /** A vote that is forgotten too early could be given twice. */
     @Test
     void a_node_keeps_what_it_knows_of_a_group_until_that_is_gone_or_went_on_without_it() throws Exception {
         var answer = SyncResponse.read(ask("Bearer token of w9", report(
-                new SyncRequest.Group("group-uid", "shop/orders-db", 2, null, false, Set.of(), Set.of(), "", 0, null),
-                new SyncRequest.Group("gone-uid", "shop/gone", 7, null, false, Set.of(), Set.of(), "", 0, null),
-                new SyncRequest.Group("other-uid", "shop/not-looked-at-yet", 1, null, false, Set.of(), Set.of(), "",
+                new SyncRequest.GroupState("group-uid", "shop/orders-db", 2, null, false, Set.of(), Set.of(), "", 0, null),
+                new SyncRequest.GroupState("gone-uid", "shop/gone", 7, null, false, Set.of(), Set.of(), "", 0, null),
+                new SyncRequest.GroupState("other-uid", "shop/not-looked-at-yet", 1, null, false, Set.of(), Set.of(), "",
                         0, null)))
                 .body());
-        assertThat(answer.over()).containsExactly("group-uid");
-        assertThat(answer.gone()).containsExactly("gone-uid");
+        assertThat(answer.unassignedGroups()).containsExactly("group-uid");
+        assertThat(answer.deletedGroups()).containsExactly("gone-uid");
 
         assertThat(SyncResponse.read(ask("Bearer token of w9", report(
-                new SyncRequest.Group("group-uid", "shop/orders-db", 3, null, false, Set.of(), Set.of(), "", 0, null)))
-                .body()).over()).isEmpty();
+                new SyncRequest.GroupState("group-uid", "shop/orders-db", 3, null, false, Set.of(), Set.of(), "", 0, null)))
+                .body()).unassignedGroups()).isEmpty();
     }
 
     @ParameterizedTest
@@ -132,9 +132,9 @@ class AgentSyncHandlerTest {
 
         assertThat(ask("Bearer token of w1", second)).returns(409, HttpResponse::statusCode).satisfies(
                 r -> assertThat(r.body()).contains("10.0.0.1", "10.0.0.2", "are both called w1"));
-        assertThat(book.await("w1", "", Duration.ZERO).duties().get("group-uid").owners())
+        assertThat(book.await("w1", "", Duration.ZERO).duties().get("group-uid").peers())
                 .containsOnlyKeys(new Member("w1", 1));
-        assertThat(book.testimony("group-uid", GroupRecord.EMPTY.withOwners(List.of("w1"))).absent().get("w1"))
+        assertThat(book.observations("group-uid", GroupRecord.EMPTY.withOwners(List.of("w1"))).unavailableAgents().get("w1"))
                 .contains("are both called w1");
     }
 

@@ -71,7 +71,7 @@ class AssignmentPlannerTest {
 
     @Test
     void a_group_whose_votes_were_withdrawn_runs_without_others() {
-        assertThat(told(RUNS + "  votes: withdrawn").get("w1")).returns(Optional.empty(), Assignment::licence)
+        assertThat(told(RUNS + "  votes: withdrawn").get("w1")).returns(Optional.empty(), Assignment::config)
                 .returns(true, Assignment::withdrawn);
     }
 
@@ -88,7 +88,7 @@ class AssignmentPlannerTest {
                   history: [4 to w1 1m ago, 3 to w3 2m ago, 1 to w2 3m ago]
                 """;
 
-        assertThat(told(moved).get("w3").settled()).isEqualTo(Map.of(1L, "w2"));
+        assertThat(told(moved).get("w3").settledEpochs()).isEqualTo(Map.of(1L, "w2"));
     }
 
     @Test
@@ -96,13 +96,13 @@ class AssignmentPlannerTest {
         var told = told(RUNS);
 
         assertThat(told).containsOnlyKeys("w1", "w2", "w3");
-        assertThat(told.get("w1").licence()).contains(licence(2, "w1", "w2", "w3"));
+        assertThat(told.get("w1").config()).contains(licence(2, "w1", "w2", "w3"));
         assertThat(told.get("w1").pods()).hasSize(1);
-        assertThat(told.get("w1").owners()).containsOnlyKeys(agent("w1").member(), agent("w2").member(),
+        assertThat(told.get("w1").peers()).containsOnlyKeys(agent("w1").member(), agent("w2").member(),
                 agent("w3").member());
         assertThat(List.of(told.get("w2"), told.get("w3"))).allSatisfy(d -> {
             assertThat(d.epoch()).isEqualTo(2);
-            assertThat(d.licence()).isEmpty();
+            assertThat(d.config()).isEmpty();
             assertThat(d.pods()).isEmpty();
         });
     }
@@ -113,7 +113,7 @@ class AssignmentPlannerTest {
     void what_is_to_run_on_without_a_majority_runs_without_votes(String group) {
         var told = told(RUNS.replace("nodes: [w1, w2, w3]", group));
 
-        assertThat(told.get("w1").licence()).isEmpty();
+        assertThat(told.get("w1").config()).isEmpty();
         assertThat(told.get("w1").pods()).hasSize(1);
     }
 
@@ -122,7 +122,7 @@ class AssignmentPlannerTest {
         var told = told(RUNS, agents("w1", "w2", "w4"), Optional.empty());
 
         assertThat(told).containsOnlyKeys("w1", "w2");
-        assertThat(told.get("w1").licence()).isEmpty();
+        assertThat(told.get("w1").config()).isEmpty();
     }
 
     @Test
@@ -132,14 +132,14 @@ class AssignmentPlannerTest {
         var told = told(RUNS, AGENTS, Optional.of(before));
 
         assertThat(told).as("who was an owner votes on").containsOnlyKeys("w1", "w2", "w3", "w4");
-        assertThat(told.get("w1").licence()).contains(before);
-        assertThat(told(RUNS, AGENTS, Optional.of(licence(1, "w1", "w2", "w4"))).get("w1").licence())
+        assertThat(told.get("w1").config()).contains(before);
+        assertThat(told(RUNS, AGENTS, Optional.of(licence(1, "w1", "w2", "w4"))).get("w1").config())
                 .contains(licence(2, "w1", "w2", "w3"));
     }
 
     @Test
     void who_was_never_heard_by_this_operator_votes_as_it_did_before() {
-        assertThat(told(RUNS, agents("w1", "w3"), Optional.of(licence(1, "w1", "w2", "w3"))).get("w1").licence())
+        assertThat(told(RUNS, agents("w1", "w3"), Optional.of(licence(1, "w1", "w2", "w3"))).get("w1").config())
                 .contains(licence(2, "w1", "w2", "w3"));
     }
 
@@ -147,9 +147,9 @@ class AssignmentPlannerTest {
     void what_stops_runs_by_votes_until_it_has_stopped() {
         var stops = RUNS.replace("held w1", "released w1 because QuorumLost");
 
-        assertThat(told(stops).get("w1").licence()).isPresent();
+        assertThat(told(stops).get("w1").config()).isPresent();
         assertThat(told(stops.replace("db-0 on w1", "db-0 on w1, stopped StopProof")).get("w1"))
-                .satisfies(d -> assertThat(d.licence()).isEmpty())
+                .satisfies(d -> assertThat(d.config()).isEmpty())
                 .satisfies(d -> assertThat(d.pods()).isEqualTo(Set.of()));
     }
 
@@ -159,8 +159,8 @@ class AssignmentPlannerTest {
         agents.put("w3", new AssignmentPlanner.Agent(new Member("w3", 99), agent("w3").address()));
         var before = licence(2, "w1", "w2", "w3");
 
-        assertThat(told(RUNS, agents, Optional.of(before)).get("w1").licence()).contains(before);
-        assertThat(told(RUNS, agents, Optional.empty()).get("w1").licence().orElseThrow().voters())
+        assertThat(told(RUNS, agents, Optional.of(before)).get("w1").config()).contains(before);
+        assertThat(told(RUNS, agents, Optional.empty()).get("w1").config().orElseThrow().voters())
                 .contains(new Member("w3", 99));
     }
 

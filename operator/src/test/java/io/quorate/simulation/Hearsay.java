@@ -12,8 +12,8 @@ record Hearsay(NodeAgents agents, AgentRegistry book) implements Agents {
     private Agents source() { return agents.planned() ? book : NONE; }
 
     @Override
-    public AgentObservations testimony(String groupUid, GroupRecord record) {
-        return source().testimony(groupUid, record);
+    public AgentObservations observations(String groupUid, GroupRecord record) {
+        return source().observations(groupUid, record);
     }
 
     @Override

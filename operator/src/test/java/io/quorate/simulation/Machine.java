@@ -117,7 +117,7 @@ final class Machine {
 
     /** Whether a container stands still, as its group may not run here. */
     boolean halts(Container container, long millis) {
-        return container.permit != null && !container.permit.holds(bootId(), uptime(millis).minus(pace.late()));
+        return container.permit != null && !container.permit.isValid(bootId(), uptime(millis).minus(pace.late()));
     }
 
     /** What really runs. */

@@ -137,7 +137,7 @@ final class NodeAgents {
         machine.agent.round();
         if (machine.agent.ended()) {
             away(machine);
-            if (machine.permitted().anyMatch(c -> c.permit.forGood())) {
+            if (machine.permitted().anyMatch(c -> c.permit.isPermanent())) {
                 world.occurred.add(Fault.VOTES_FOR_GOOD);
             }
         }

@@ -53,7 +53,7 @@ final class Schedule {
 
     /** Two nodes have no votes. */
     private int fewest() {
-        return world.agents.planned() && random.nextInt(5) > 0 ? VotingConfig.FEWEST : 2;
+        return world.agents.planned() && random.nextInt(5) > 0 ? VotingConfig.MIN_VOTERS : 2;
     }
 
     private void declare(String name, Wishes wishes) {

@@ -48,20 +48,20 @@ final class SimulatedAgent {
         this.machine = machine;
         this.network = network;
         disk = machine.disk;
-        disk.promises.forEach((g, promises) -> seats.put(g, VotingParticipant.started(promises, now())));
+        disk.promises.forEach((g, promises) -> seats.put(g, VotingParticipant.restore(promises, now())));
         disk.duties.values().forEach(this::told);
     }
 
     private Duration now() { return machine.uptime(network.millis()); }
 
     private VotingParticipant seat(String group) {
-        return seats.getOrDefault(group, VotingParticipant.started(VoterState.NONE, now()));
+        return seats.getOrDefault(group, VotingParticipant.restore(VoterState.NONE, now()));
     }
 
     /** What it says goes on the disk first. */
     private VotingParticipant change(String group, UnaryOperator<VotingParticipant> change) {
         var next = change.apply(seat(group));
-        disk.promises.put(group, next.promises());
+        disk.promises.put(group, next.persistentState());
         seats.put(group, next);
         return next;
     }
@@ -71,7 +71,7 @@ final class SimulatedAgent {
         left.values().removeIf(t -> now().compareTo(t) >= 0);
         for (var duty : List.copyOf(duties.values())) {
             ask(duty);
-            change(duty.group(), s -> s.seal(duty.sealed(), now()));
+            change(duty.groupUid(), s -> s.seal(duty.epochToSeal(), now()));
         }
         look();
     }
@@ -80,56 +80,56 @@ final class SimulatedAgent {
     void end(Duration patience) {
         latest = Optional.of(now().plus(patience));
         for (var group : List.copyOf(seats.keySet())) {
-            change(group, s -> s.ends(network.number()));
+            change(group, s -> s.requestPermanentVotes(network.number()));
         }
     }
 
     /** Whether it has ended. What has no votes that last is halted: nobody will renew its permits. */
     boolean ended() {
-        var runOut = machine.permitted().filter(c -> c.permit.runsOut()).toList();
+        var runOut = machine.permitted().filter(c -> c.permit.hasExpiry()).toList();
         if (latest.isEmpty() || now().compareTo(latest.get()) < 0
-                && (!runOut.isEmpty() || seats.values().stream().anyMatch(s -> s.owes(now())))) {
+                && (!runOut.isEmpty() || seats.values().stream().anyMatch(s -> s.hasExpiringGrant(now())))) {
             return false;
         }
-        runOut.forEach(c -> c.permit = c.permit.halted());
+        runOut.forEach(c -> c.permit = c.permit.asExpired());
         return true;
     }
 
     private void ask(Assignment duty) {
-        var group = duty.group();
+        var group = duty.groupUid();
         // Where votes do not count it goes on to look who is there: they may count again.
-        if (duty.licence().isPresent() || duty.withdrawn() && !duty.pods().isEmpty()) {
+        if (duty.config().isPresent() || duty.withdrawn() && !duty.pods().isEmpty()) {
             var number = network.number();
-            change(group, s -> s.asks(number, now())).question(disk.self, now()).map(q -> duty.withdrawn()
-                    ? new VoteRequest(q.asks(), q.epoch(), q.lock(), false)
+            change(group, s -> s.recordRequest(number, now())).nextRequest(disk.self, now()).map(q -> duty.withdrawn()
+                    ? new VoteRequest(q.requester(), q.epoch(), q.lock(), false)
                     : q).ifPresent(q -> tell(duty, a -> a.isAsked(group, number, q)));
         } else if (left.containsKey(group)) {
-            seat(group).holder().map(h -> h.licence().epoch())
+            seat(group).holder().map(h -> h.config().epoch())
                     .ifPresent(epoch -> tell(duty, a -> a.hearsOfEnd(group, disk.self, epoch)));
         }
     }
 
     private void tell(Assignment duty, AgentNetwork.Letter letter) {
-        duty.owners().entrySet().stream().sorted(Map.Entry.comparingByKey(Comparator.comparing(Member::node)))
+        duty.peers().entrySet().stream().sorted(Map.Entry.comparingByKey(Comparator.comparing(Member::node)))
                 .forEach(owner -> network.send(machine, owner.getValue(), letter));
     }
 
     /** Where the sender's agent listens, if the group is also his. */
     private Optional<InetSocketAddress> address(String group, Member sender) {
-        return Optional.ofNullable(duties.get(group)).map(d -> d.owners().get(sender));
+        return Optional.ofNullable(duties.get(group)).map(d -> d.peers().get(sender));
     }
 
     private void isAsked(String group, long number, VoteRequest question) {
-        address(group, question.asks()).ifPresent(back -> {
-            var answer = seat(group).answer(question, now(), duties.get(group).settled());
-            change(group, s -> s.votes(answer.next()));
+        address(group, question.requester()).ifPresent(back -> {
+            var answer = seat(group).respond(question, now(), duties.get(group).settledEpochs());
+            change(group, s -> s.withVoter(answer.next()));
             network.send(machine, back, a -> a.change(group,
-                    s -> s.answered(number, disk.self, answer.yes(), answer.next().highest())));
+                    s -> s.recordResponse(number, disk.self, answer.granted(), answer.next().highestEpoch())));
         });
     }
 
     private void hearsOfEnd(String group, Member by, long epoch) {
-        address(group, by).ifPresent(_ -> change(group, s -> s.votes(s.voter().over(by, epoch))));
+        address(group, by).ifPresent(_ -> change(group, s -> s.withVoter(s.voter().release(by, epoch))));
     }
 
     /** Asks an operator what there is to do, and says what has changed here. */
@@ -147,40 +147,40 @@ final class SimulatedAgent {
         try {
             var answer = AgentSyncHandler.tell(next.agents(), machine.node, report, machine.address, Duration.ZERO);
             known = answer.version();
-            for (var duty : answer.duties()) {
-                if (!duty.equals(disk.duties.put(duty.group(), duty))) {
+            for (var duty : answer.assignments()) {
+                if (!duty.equals(disk.duties.put(duty.groupUid(), duty))) {
                     told(duty);
                 }
             }
-            answer.over().forEach(g -> forget(g, false));
-            answer.gone().forEach(g -> forget(g, true));
+            answer.unassignedGroups().forEach(g -> forget(g, false));
+            answer.deletedGroups().forEach(g -> forget(g, true));
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
     }
 
     private void told(Assignment duty) {
-        var group = duty.group();
+        var group = duty.groupUid();
         var latest = Math.max(Optional.ofNullable(duties.get(group)).map(Assignment::epoch).orElse(0L),
-                seat(group).holder().map(h -> h.licence().epoch()).orElse(0L));
+                seat(group).holder().map(h -> h.config().epoch()).orElse(0L));
         if (duty.epoch() < latest) {
             return;
         }
         if (!duties.containsKey(group)) {
-            change(group, s -> s.begins(duty.epoch(), now()));
+            change(group, s -> s.join(duty.epoch(), now()));
         }
-        duty.licence().ifPresent(l -> {
-            change(group, s -> s.told(l));
+        duty.config().ifPresent(l -> {
+            change(group, s -> s.withConfig(l));
             left.remove(group);
         });
-        duties.merge(group, duty.bound(seat(group).holder()), Assignment::again);
+        duties.merge(group, duty.retainingConfig(seat(group).holder()), Assignment::updatedBy);
     }
 
     private void forget(String group, boolean gone) {
-        machine.permitted().filter(c -> c.permit.group().equals(group) && !c.permit.over())
-                .forEach(c -> c.permit = gone && c.permit.holds(machine.bootId(), now())
-                        ? c.permit.released()
-                        : c.permit.ended());
+        machine.permitted().filter(c -> c.permit.groupUid().equals(group) && !c.permit.revoked())
+                .forEach(c -> c.permit = gone && c.permit.isValid(machine.bootId(), now())
+                        ? c.permit.asReleased()
+                        : c.permit.asRevoked());
         disk.duties.remove(group);
         disk.promises.remove(group);
         duties.remove(group);
@@ -191,30 +191,30 @@ final class SimulatedAgent {
     /** By what a pod may start now; empty if it has to wait. */
     Optional<Permit> admits(String pod) {
         return duties.values().stream().filter(d -> d.pods().contains(pod)).findFirst().flatMap(this::permit)
-                .filter(p -> p.holds(machine.bootId(), now()));
+                .filter(p -> p.isValid(machine.bootId(), now()));
     }
 
     private Optional<Permit> permit(Assignment duty) {
-        var own = seat(duty.group());
-        return duty.permit(machine.bootId(), own.holder(), own.forGood());
+        var own = seat(duty.groupUid());
+        return duty.permit(machine.bootId(), own.holder(), own.hasPermanentLease());
     }
 
     /** Renews permits, and tells the others which groups have left. */
     private void look() {
         machine.permitted().forEach(c -> next(c.uid, c.permit).ifPresent(p -> c.permit = p));
         for (var duty : duties.values()) {
-            var away = duty.licence().isEmpty() && duty.pods().isEmpty()
-                    && machine.permitted().noneMatch(c -> c.permit.group().equals(duty.group()));
-            seat(duty.group()).holder().filter(h -> away && !h.over() && h.licence().epoch() <= duty.epoch())
+            var away = duty.config().isEmpty() && duty.pods().isEmpty()
+                    && machine.permitted().noneMatch(c -> c.permit.groupUid().equals(duty.groupUid()));
+            seat(duty.groupUid()).holder().filter(h -> away && !h.released() && h.config().epoch() <= duty.epoch())
                     .ifPresent(h -> {
-                        change(duty.group(), s -> s.ended(duty.epoch()));
-                        left.put(duty.group(), now().plus(h.licence().terms().lock()));
+                        change(duty.groupUid(), s -> s.release(duty.epoch()));
+                        left.put(duty.groupUid(), now().plus(h.config().timing().lock()));
                     });
         }
     }
 
     private Optional<Permit> next(String pod, Permit permit) {
-        return Optional.ofNullable(duties.get(permit.group())).flatMap(d -> d.next(pod, permit, permit(d), now()));
+        return Optional.ofNullable(duties.get(permit.groupUid())).flatMap(d -> d.nextPermit(pod, permit, permit(d), now()));
     }
 
     private SyncRequest report() {
@@ -222,23 +222,23 @@ final class SimulatedAgent {
                 machine.address.getPort(), known, duties.values().stream().map(this::report).toList(), null);
     }
 
-    private SyncRequest.Group report(Assignment duty) {
-        var own = seat(duty.group());
-        var holder = own.holder().filter(h -> !h.over());
+    private SyncRequest.GroupState report(Assignment duty) {
+        var own = seat(duty.groupUid());
+        var holder = own.holder().filter(h -> !h.released());
         var lives = holder.filter(_ -> !duty.withdrawn());
-        var epoch = duty.licence().map(VotingConfig::epoch).orElse(0L);
-        return new SyncRequest.Group(duty.group(), duty.name(), duty.latest(own.holder(), own.voter().word().epoch()),
-                lives.map(h -> VotingConfigJson.of(h.licence())).orElse(null),
-                lives.filter(h -> now().compareTo(h.until()) < 0).isPresent(), uids(duty.group(), epoch, true),
-                uids(duty.group(), epoch, false), own.given(now()).map(Member::node).orElse(""), own.sealed(),
-                holder.map(h -> h.reaches(now())).orElse(null));
+        var epoch = duty.config().map(VotingConfig::epoch).orElse(0L);
+        return new SyncRequest.GroupState(duty.groupUid(), duty.name(), duty.latestEpoch(own.holder(), own.voter().vote().epoch()),
+                lives.map(h -> VotingConfigJson.of(h.config())).orElse(null),
+                lives.filter(h -> now().compareTo(h.expiresAt()) < 0).isPresent(), uids(duty.groupUid(), epoch, true),
+                uids(duty.groupUid(), epoch, false), own.currentGrantee(now()).map(Member::node).orElse(""), own.sealedEpoch(),
+                holder.map(h -> h.reachesMajority(now())).orElse(null));
     }
 
     /** @param guarded whether they are halted once the votes for an epoch are gone */
     private Set<String> uids(String group, long epoch, boolean guarded) {
         var uids = new HashSet<String>();
-        machine.permitted().filter(c -> c.permit.group().equals(group) && !c.permit.over())
-                .filter(c -> guarded == (c.permit.runsOut() && c.permit.epoch() == epoch))
+        machine.permitted().filter(c -> c.permit.groupUid().equals(group) && !c.permit.revoked())
+                .filter(c -> guarded == (c.permit.hasExpiry() && c.permit.epoch() == epoch))
                 .forEach(c -> uids.add(c.uid));
         return uids;
     }

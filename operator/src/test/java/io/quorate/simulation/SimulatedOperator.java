@@ -208,7 +208,7 @@ final class SimulatedOperator {
         }
         world.suspension.judge(plan, decided.get().seen(), w.look);
         if (decided.get().seen().state().recorded() instanceof Recorded.Present(var record, var _)) {
-            book.ifPresent(b -> b.seen(decided.get().seen().state().declared(), record));
+            book.ifPresent(b -> b.updateGroup(decided.get().seen().state().declared(), record));
         }
         w.report = plan.report();
         w.seen = decided.get().seen();
@@ -220,7 +220,7 @@ final class SimulatedOperator {
                 ? plan.lookAgain().or(() -> Optional.of(CLEANUP))
                 : plan.lookAgain());
         if (plan.released()) {
-            book.ifPresent(b -> b.gone(w.seen.group().getMetadata().getUid()));
+            book.ifPresent(b -> b.removeGroup(w.seen.group().getMetadata().getUid()));
             world.groups.released(w.seen.group());
             wakes.neighbours(w.seen.group());
         } else {

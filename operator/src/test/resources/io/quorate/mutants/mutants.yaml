@@ -164,8 +164,8 @@
 - {rule: an unreadable record is not touched, file: core/Planner.java, find: "if (s.state().recorded() instanceof Recorded.Unreadable) { return List.of(); }", replace: ""}
 - {rule: a lost record never lowers the epoch, file: core/rules/Rebuild.java, find: "var epoch = Math.max(before.epoch(), s.floor());", replace: "var epoch = before.epoch();"}
 - {rule: the floor looks at the status, file: core/owners/Situation.java, find: "Math.max(state.shownEpoch(), ", replace: "Math.max(0, "}
-- {rule: the floor looks at what the nodes have voted for, file: core/owners/Situation.java, find: "state.surroundings().testimony().epoch()", replace: "0L"}
-- {rule: who waits for votes that another node has does not do without, file: agents/AgentRegistry.java, find: "w.free() || w.vote().equals(node)", replace: "true"}
+- {rule: the floor looks at what the nodes have voted for, file: core/owners/Situation.java, find: "state.surroundings().testimony().newerEpoch()", replace: "0L"}
+- {rule: who waits for votes that another node has does not do without, file: agents/AgentRegistry.java, find: "w.hasFreeVote() || w.votedFor().equals(node)", replace: "true"}
 - {rule: the floor looks at the pods, file: core/owners/Situation.java, find: "floor = Math.max(floor, pod.epoch().orElse(0));", replace: ""}
 - {rule: the floor looks at the allocations, file: core/owners/Situation.java, find: "floor = Math.max(floor, allotted.map(a -> a.epoch() - ahead).orElse(0L));", replace: ""}
 - {rule: what passed the gate goes into a rebuilt record, file: core/rules/Rebuild.java, find: "for (var pod : s.unknowns()) {", replace: "for (var pod : List.<io.quorate.core.state.ObservedPod>of()) {"}
@@ -557,48 +557,48 @@
 - {rule: a method that selects a node no more is for one that is gone alone, file: observe/node/Fences.java, find: ".filter(f -> !asksAbout(f, node))", replace: ""}
 - {rule: what is to be done after a fence is done, file: reconcile/CachedFenceEvaluator.java, find: "|| reading.taint(seen, plan, node, methods) != FenceTaint.NOTHING", replace: ""}
 # Who may run a group, as the nodes decide it
-- {rule: a voter that starts anew keeps to what it may have granted a moment ago, file: core/voting/Voter.java, find: "now.plus(word.longest())", replace: "now"}
-- {rule: nor does it forget for how long a node may live by earlier votes, file: core/voting/Voter.java, find: "now.plus(word.longest())", replace: "now.plus(word.lock())"}
-- {rule: an epoch is granted to one node, file: core/voting/Voter.java, find: "var again = same && word.epoch() == epoch;", replace: "var again = word.epoch() == epoch;"}
-- {rule: nobody else gets a vote that may count still, file: core/voting/Voter.java, find: "&& (same || gone || free(now))", replace: ""}
-- {rule: an epoch is sealed once nobody lives by the last grant, file: core/voting/Voter.java, find: "if (!free(now)) {", replace: "if (false) {"}
-- {rule: what is sealed is granted to nobody, file: core/voting/Voter.java, find: "word.epoch() > epoch ? this", replace: "word.epoch() >= epoch ? this"}
-- {rule: the end of an earlier epoch frees no vote, file: core/voting/Voter.java, find: "word.names(holder) && word.epoch() <= epoch", replace: "word.names(holder)"}
-- {rule: a group runs by a majority of votes, file: core/voting/LeaseHolder.java, find: ".skip(licence.majority() - 1L)", replace: ""}
-- {rule: who hears nobody asks for no votes, file: core/voting/LeaseHolder.java, find: ".compareTo(LATELY) > 0", replace: ".compareTo(LATELY) > 9"}
+- {rule: a voter that starts anew keeps to what it may have granted a moment ago, file: core/voting/Voter.java, find: "now.plus(word.lockAfterRestart())", replace: "now"}
+- {rule: nor does it forget for how long a node may live by earlier votes, file: core/voting/Voter.java, find: "now.plus(word.lockAfterRestart())", replace: "now.plus(word.lock())"}
+- {rule: an epoch is granted to one node, file: core/voting/Voter.java, find: "var again = same && vote.epoch() == epoch;", replace: "var again = vote.epoch() == epoch;"}
+- {rule: nobody else gets a vote that may count still, file: core/voting/Voter.java, find: "&& (same || gone || isFree(now))", replace: ""}
+- {rule: an epoch is sealed once nobody lives by the last grant, file: core/voting/Voter.java, find: "if (!isFree(now)) {", replace: "if (false) {"}
+- {rule: what is sealed is granted to nobody, file: core/voting/Voter.java, find: "vote.epoch() > epoch ? this", replace: "vote.epoch() >= epoch ? this"}
+- {rule: the end of an earlier epoch frees no vote, file: core/voting/Voter.java, find: "vote.isGrantedTo(holder) && vote.epoch() <= epoch", replace: "vote.isGrantedTo(holder)"}
+- {rule: a group runs by a majority of votes, file: core/voting/LeaseHolder.java, find: ".skip(config.majority() - 1L)", replace: ""}
+- {rule: who hears nobody asks for no votes, file: core/voting/LeaseHolder.java, find: ".compareTo(REACHABILITY_WINDOW) > 0", replace: ".compareTo(REACHABILITY_WINDOW) > 9"}
 - {rule: an answer that comes late takes nothing away, file: core/voting/LeaseHolder.java, find: "BinaryOperator.maxBy(order)", replace: "(a, b) -> b"}
 - {rule: those that seal have a voter in common with those that grant, file: core/voting/VotingConfig.java, find: "count(votes) > voters.size() - majority()", replace: "count(votes) >= voters.size() - majority()"}
 - {rule: nobody has two votes, file: core/voting/VotingConfig.java, find: "voters.stream().filter(votes::contains).count()", replace: "votes.size()"}
 - {rule: a vote is kept for longer than it counts, file: core/voting/LeaseTiming.java, find: "hold.plus(MARGIN)", replace: "hold"}
-- {rule: who has lost the licence makes room for a later epoch, file: core/voting/LeaseHolder.java, find: "&& (highest <= licence.epoch() || now.compareTo(until()) < 0)", replace: ""}
-- {rule: an answer counts from its own question, file: core/voting/LeaseHolder.java, find: "asked.get(number)", replace: "asked.values().stream().findFirst().orElse(null)"}
-- {rule: an epoch that is over does not come back, file: core/voting/LeaseHolder.java, find: "return other.epoch() > licence.epoch()", replace: "return !other.equals(licence)"}
+- {rule: who has lost the licence makes room for a later epoch, file: core/voting/LeaseHolder.java, find: "&& (highest <= config.epoch() || now.compareTo(expiresAt()) < 0)", replace: ""}
+- {rule: an answer counts from its own question, file: core/voting/LeaseHolder.java, find: "pendingRequests.get(number)", replace: "pendingRequests.values().stream().findFirst().orElse(null)"}
+- {rule: an epoch that is over does not come back, file: core/voting/LeaseHolder.java, find: "return other.epoch() > config.epoch()", replace: "return !other.equals(config)"}
 - {rule: votes that are split become free for a later epoch, file: core/voting/Voter.java, find: "wants ? epoch : known", replace: "known"}
-- {rule: a later epoch that nobody asks for any more is forgotten, file: core/voting/Voter.java, find: "now.compareTo(wanted) < 0 ? highest : 0", replace: "highest"}
-- {rule: a later epoch is known as long as somebody asks for it, file: core/voting/Voter.java, find: "question.votes() && epoch >= known", replace: "question.votes() && epoch > known"}
-- {rule: who only looks keeps nobody from asking, file: core/voting/Voter.java, find: "question.votes() && epoch >= known", replace: "epoch >= known"}
-- {rule: a question that comes late does not shorten what a start waits for, file: core/voting/Voter.java, find: "again && word.lock().compareTo(question.lock()) > 0 ? word.lock() : question.lock()", replace: "question.lock()"}
-- {rule: it takes a majority to let a group run for good, file: core/voting/VotingParticipant.java, find: "h.licence().grants(lasting)", replace: "!lasting.isEmpty()"}
-- {rule: a vote that was asked for some seconds is none for good, file: core/voting/VotingParticipant.java, find: "|| number - last.getAsLong() < 0", replace: ""}
+- {rule: a later epoch that nobody asks for any more is forgotten, file: core/voting/Voter.java, find: "now.compareTo(highestEpochUntil) < 0 ? highestEpoch : 0", replace: "highestEpoch"}
+- {rule: a later epoch is known as long as somebody asks for it, file: core/voting/Voter.java, find: "question.wantsVote() && epoch >= known", replace: "question.wantsVote() && epoch > known"}
+- {rule: who only looks keeps nobody from asking, file: core/voting/Voter.java, find: "question.wantsVote() && epoch >= known", replace: "epoch >= known"}
+- {rule: a question that comes late does not shorten what a start waits for, file: core/voting/Voter.java, find: "again && vote.lock().compareTo(question.lock()) > 0 ? vote.lock() : question.lock()", replace: "question.lock()"}
+- {rule: it takes a majority to let a group run for good, file: core/voting/VotingParticipant.java, find: "h.config().isMajority(permanentVoters)", replace: "!permanentVoters.isEmpty()"}
+- {rule: a vote that was asked for some seconds is none for good, file: core/voting/VotingParticipant.java, find: "|| number - firstPermanentRequest.getAsLong() < 0", replace: ""}
 - {rule: a refusal is no vote for good, file: core/voting/VotingParticipant.java, find: "if (!yes || !known ||", replace: "if (!known ||"}
 - {rule: a vote for good that was asked for an earlier epoch is none for this one, file: core/voting/VotingParticipant.java, find: "|| !known ||", replace: "||"}
-- {rule: what a node may have forgotten gets no vote, file: core/voting/VotingParticipant.java, find: "promises().equals(VoterState.NONE) ?", replace: "false ?"}
-- {rule: nothing is sealed while somebody has the vote, file: core/voting/VotingParticipant.java, find: "sealed < epoch && answer.yes()", replace: "sealed < epoch"}
-- {rule: who ends asks for votes that last, file: core/voting/VotingParticipant.java, find: "new VoteRequest(q.asks(), q.epoch(), PersistedVote.ALWAYS, q.votes())", replace: "q"}
+- {rule: what a node may have forgotten gets no vote, file: core/voting/VotingParticipant.java, find: "persistentState().equals(VoterState.NONE) ?", replace: "false ?"}
+- {rule: nothing is sealed while somebody has the vote, file: core/voting/VotingParticipant.java, find: "sealedEpoch < epoch && answer.granted()", replace: "sealedEpoch < epoch"}
+- {rule: who ends asks for votes that last, file: core/voting/VotingParticipant.java, find: "new VoteRequest(q.requester(), q.epoch(), PersistedVote.NO_EXPIRY, q.wantsVote())", replace: "q"}
 
 # What agents are told
 - {rule: while an epoch lasts nobody else gets a vote, file: agents/AssignmentPlanner.java, find: "before.filter(l -> l.epoch() == record.epoch())", replace: "Optional.<VotingConfig>empty()"}
 - {rule: a group without agents on all owners runs without votes, file: agents/AssignmentPlanner.java, find: "members.keySet().containsAll(record.owners())", replace: "members.size() >= record.owners().size()"}
-- {rule: two owners have no votes, file: agents/AssignmentPlanner.java, find: "record.owners().size() >= VotingConfig.FEWEST", replace: "true"}
+- {rule: two owners have no votes, file: agents/AssignmentPlanner.java, find: "record.owners().size() >= VotingConfig.MIN_VOTERS", replace: "true"}
 - {rule: a group that is to run on without quorum has no votes, file: agents/AssignmentPlanner.java, find: "&& quorum.onLoss() == QuorumPolicy.OnLoss.SUSPEND", replace: ""}
 - {rule: a group that may run with half of its nodes has no votes, file: agents/AssignmentPlanner.java, find: "&& !half &&", replace: "&&"}
 - {rule: what stops runs by votes until it has stopped, file: agents/AssignmentPlanner.java, find: "|| !pods(record, claim).isEmpty()", replace: ""}
 - {rule: who votes is told though it is an owner no more, file: agents/AssignmentPlanner.java, find: "flatMap(l -> l.voters().stream()).map(Member::node).forEach(nodes::add);", replace: "toList();"}
-- {rule: who voted first votes until others do, file: agents/AssignmentPlanner.java, find: "Stream.concat(Stream.of(l), record.mandate().flatMap(VotingRecord::licence).stream())", replace: "Stream.of(l)"}
+- {rule: who voted first votes until others do, file: agents/AssignmentPlanner.java, find: "Stream.concat(Stream.of(l), record.mandate().flatMap(VotingRecord::config).stream())", replace: "Stream.of(l)"}
 - {rule: votes that did not arrive are not tried again at once, file: agents/AgentRegistry.java, find: "&& reach.rested(uid)", replace: ""}
-- {rule: votes that were withdrawn are tried again only where nodes reach each other, file: agents/AgentRegistry.java, find: "active.filter(SyncRequest.Group::reachesOthers).isPresent()", replace: "true"}
+- {rule: votes that were withdrawn are tried again only where nodes reach each other, file: agents/AgentRegistry.java, find: "active.filter(SyncRequest.GroupState::reachesMajority).isPresent()", replace: "true"}
 - {rule: a group that is to run without votes gets an epoch without, file: agents/AgentRegistry.java, find: "!AssignmentPlanner.byVotes(g.declared(), record)", replace: "false"}
-- {rule: others vote only under a new epoch, file: core/rules/NewVoters.java, find: "s.state().surroundings().testimony().outdated() &&", replace: ""}
+- {rule: others vote only under a new epoch, file: core/rules/NewVoters.java, find: "s.state().surroundings().testimony().votersOutdated() &&", replace: ""}
 - {rule: no new epoch begins while its pod stops, file: core/rules/NewVoters.java, find: "&& ClaimReview.underWay(s).isEmpty()", replace: ""}
 - {rule: a node keeps what it has promised until there is a later epoch, file: agents/AgentSyncHandler.java, find: "orElse(0) > g.epoch()", replace: "orElse(0) >= g.epoch()"}
 - {rule: what an operator has not looked at yet is not gone, file: agents/AgentSyncHandler.java, find: "leader.gone(g.name(), g.uid())", replace: "true"}
@@ -607,47 +607,47 @@
 - {rule: a token for somebody else says nothing here, file: agents/AgentTokens.java, find: ".filter(_ -> status.getAudiences().contains(AUDIENCE))", replace: ""}
 - {rule: a new operator learns by whose votes a group runs, file: agents/AgentRegistry.java, find: ".or(() -> learnt(uid, record)).or(group::licence)", replace: ".or(group::licence)"}
 - {rule: who has lost his disk has sealed nothing, file: agents/AgentRegistry.java, find: "filter(h -> h.agent().member().equals(voter))", replace: "filter(_ -> true)"}
-- {rule: only who has sealed the epoch itself counts, file: agents/AgentRegistry.java, find: "g -> g.sealed() >= l.epoch()", replace: "g -> g.sealed() > 0"}
-- {rule: who was not heard for long is not free, file: agents/AgentRegistry.java, find: "l.seals(Lists.filter(l.voters(), reach::lately)", replace: "l.seals(l.voters()"}
-- {rule: no new epoch is due while most that are to vote are silent, file: agents/AgentRegistry.java, find: "next.filter(l -> l.grants(Lists.filter(l.voters(), reach::lately)))", replace: "next"}
+- {rule: only who has sealed the epoch itself counts, file: agents/AgentRegistry.java, find: "g -> g.sealedEpoch() >= l.epoch()", replace: "g -> g.sealedEpoch() > 0"}
+- {rule: who was not heard for long is not free, file: agents/AgentRegistry.java, find: "l.isSealQuorum(Lists.filter(l.voters(), reach::lately)", replace: "l.isSealQuorum(l.voters()"}
+- {rule: no new epoch is due while most that are to vote are silent, file: agents/AgentRegistry.java, find: "next.filter(l -> l.isMajority(Lists.filter(l.voters(), reach::lately)))", replace: "next"}
 - {rule: no new epoch is due while the active node is silent, file: agents/AgentRegistry.java, find: "|| record.claim().map(Claim::node).filter(this::lately).isEmpty()", replace: ""}
 - {rule: what voters said before a node had its votes does not make it apart, file: agents/AgentRegistry.java, find: "&& reach.later(v, heard.agent().member())", replace: ""}
 - {rule: a kubelet that was never heard has its time, file: core/owners/Situation.java, find: "n.standing(state.grace()).unseen() ||", replace: ""}
 - {rule: a higher epoch shortens no vote, file: core/voting/Voter.java, find: "Collections.max(List.of(now.plus(lock), before))", replace: "now.plus(lock)"}
 - {rule: who said too early that its vote is free is asked again, file: agents/AgentRegistry.java, find: "&& !reach.later(v, h.agent().member())", replace: "&& false"}
-- {rule: nobody is asked again while the active node has no votes, file: agents/AgentRegistry.java, find: ".filter(h -> says(uid, h.agent().member(), SyncRequest.Group::held))", replace: ""}
-- {rule: who says that he has lost his votes is there, file: agents/AgentRegistry.java, find: ".filter(SyncRequest.Group::held)", replace: ""}
-- {rule: what was promised for good is over only where nothing runs, file: core/voting/Voter.java, find: "word.holder().filter(h -> h.node().equals(settled.get(word.epoch()))).isPresent();", replace: "true;"}
-- {rule: a vote that can be asked for again is kept until it runs out, file: core/voting/Voter.java, find: "var gone = word.forGood() &&", replace: "var gone ="}
+- {rule: nobody is asked again while the active node has no votes, file: agents/AgentRegistry.java, find: ".filter(h -> says(uid, h.agent().member(), SyncRequest.GroupState::leaseHeld))", replace: ""}
+- {rule: who says that he has lost his votes is there, file: agents/AgentRegistry.java, find: ".filter(SyncRequest.GroupState::leaseHeld)", replace: ""}
+- {rule: what was promised for good is over only where nothing runs, file: core/voting/Voter.java, find: "vote.holder().filter(h -> h.node().equals(settled.get(vote.epoch()))).isPresent();", replace: "true;"}
+- {rule: a vote that can be asked for again is kept until it runs out, file: core/voting/Voter.java, find: "var gone = vote.isPermanent() &&", replace: "var gone ="}
 - {rule: whom a vote for good is passed on to lives by it as long as by any other, file: core/voting/Voter.java, find: "gone ? now : Collections", replace: "Collections"}
 - {rule: voters hear of the end of an epoch only once nothing runs there, file: agents/AssignmentPlanner.java, find: ".filter(d -> record.unsettled(i -> i.node().equals(d.to())).isEmpty())", replace: ""}
-- {rule: a lost node whose agent this operator never heard votes as it did before, file: agents/AssignmentPlanner.java, find: "record.mandate().flatMap(VotingRecord::licence).stream(), before.stream()", replace: "record.mandate().flatMap(VotingRecord::licence).stream(), Stream.<VotingConfig>empty()"}
+- {rule: a lost node whose agent this operator never heard votes as it did before, file: agents/AssignmentPlanner.java, find: "record.mandate().flatMap(VotingRecord::config).stream(), before.stream()", replace: "record.mandate().flatMap(VotingRecord::config).stream(), Stream.<VotingConfig>empty()"}
 - {rule: an epoch that is over is followed by another, file: wire/Assignment.java, find: "over ? epoch + 1 : epoch", replace: "epoch"}
 - {rule: a node whose votes were withdrawn gets no others, file: agents/AssignmentPlanner.java, find: "runs.filter(_ -> !withdrawn)", replace: "runs"}
 
 # What is proven by votes that are withheld
 - {rule: only what its node halts has stopped without votes, file: core/owners/Situation.java, find: "m -> m.guards(instance)", replace: "_ -> true"}
 - {rule: votes of another epoch halt nothing, file: core/record/VotingRecord.java, find: "epoch == instance.epoch() &&", replace: ""}
-- {rule: only the licence that the record tells of proves anything, file: core/owners/Situation.java, find: "record.mandate().flatMap(VotingRecord::licence).equals(licence) &&", replace: ""}
+- {rule: only the licence that the record tells of proves anything, file: core/owners/Situation.java, find: "record.mandate().flatMap(VotingRecord::config).equals(licence) &&", replace: ""}
 - {rule: late writes to a volume that others write have to be accepted, file: core/owners/Situation.java, find: "&& !state.surroundings().shared().contains(instance.podUid())", replace: ""}
 - {rule: who asks for a fence gets no proof by votes, file: core/owners/Situation.java, find: "!declared().fencing().named()", replace: "declared().accepts(Evidence.Kind.NodeFenced)"}
 - {rule: what may go on is not deleted for a kubelet that fell silent with its votes, file: core/owners/Situation.java, find: "state.downAfter().plus(AGENT_FOLLOWS)", replace: "Duration.ZERO"}
 - {rule: the agent of a node that is back has its time, file: core/owners/Situation.java, find: "r.since().plus(AGENT_FOLLOWS)", replace: "r.since()"}
 - {rule: a running pod is not proven stopped by votes before it is deleted, file: core/proof/Settlement.java, find: "if (!pod.map(ObservedPod::deleted).orElse(true)) {", replace: "if (false) {"}
 - {rule: nothing is sealed of what is not deleted yet, file: core/proof/Sealing.java, find: "&& s.pod(instance).map(ObservedPod::deleted).orElse(true)", replace: ""}
-- {rule: once votes do not count they never do again under that epoch, file: core/rules/VotingRecordUpdates.java, find: "|| before.filter(VotingRecord::withdrawn).isPresent()", replace: ""}
-- {rule: what is not halted any more is written down, file: core/rules/VotingRecordUpdates.java, find: "testimony.withdrawal().isPresent() || before.filter(m -> m.pods().stream().anyMatch(testimony.loose()::contains)).isPresent()", replace: "testimony.withdrawal().isPresent()"}
+- {rule: once votes do not count they never do again under that epoch, file: core/rules/VotingRecordUpdates.java, find: "|| before.filter(VotingRecord::isWithdrawn).isPresent()", replace: ""}
+- {rule: what is not halted any more is written down, file: core/rules/VotingRecordUpdates.java, find: "testimony.withdrawal().isPresent() || before.filter(m -> m.pods().stream().anyMatch(testimony.unguardedPods()::contains)).isPresent()", replace: "testimony.withdrawal().isPresent()"}
 - {rule: a node that others have lost and its Lease has not is not fenced, file: core/proof/Fencing.java, find: "s.silent(instance.node()) &&", replace: "s.lost(instance.node()) &&"}
 - {rule: who waits long before it leaves a node does so, file: core/state/GroupState.java, find: "&& !declared.failover().patient()", replace: ""}
 - {rule: an epoch that was sealed is used up, file: core/rules/ClaimReview.java, find: "if (sealed(record, claim)) {", replace: "if (false) {"}
 - {rule: a kubelet that answers has its time to stop what nobody may have halted, file: core/proof/Settlement.java, find: "!s.outlives(instance.node()) ||", replace: "true ||"}
-- {rule: what others have sealed never runs again, file: wire/Assignment.java, find: "|| sealed >= before.epoch()", replace: ""}
+- {rule: what others have sealed never runs again, file: wire/Assignment.java, find: "|| epochToSeal >= before.epoch()", replace: ""}
 - {rule: what a node is told late counts no more, file: wire/Assignment.java, find: "|| epoch < before.epoch()", replace: ""}
-- {rule: what ran without votes runs on until there are some, file: wire/Assignment.java, find: "now.filter(p -> p.until().isPositive())", replace: "now"}
-- {rule: what may have been replaced gets no permit for ever, file: wire/Assignment.java, find: ".filter(p -> here || p.runsOut())", replace: ""}
-- {rule: what ran for good under an earlier epoch runs for a while at most, file: wire/Assignment.java, find: ".filter(_ -> before.forGood())", replace: ".filter(_ -> false)"}
-- {rule: what was promised for good was for that epoch, file: core/voting/VotingParticipant.java, find: "same ? lasting : Set.of()", replace: "lasting"}
-- {rule: votes for another epoch permit nothing, file: wire/Assignment.java, find: "holder.filter(h -> h.licence().epoch() == epoch)", replace: "holder"}
+- {rule: what ran without votes runs on until there are some, file: wire/Assignment.java, find: "now.filter(p -> p.expiresAt().isPositive())", replace: "now"}
+- {rule: what may have been replaced gets no permit for ever, file: wire/Assignment.java, find: ".filter(p -> here || p.hasExpiry())", replace: ""}
+- {rule: what ran for good under an earlier epoch runs for a while at most, file: wire/Assignment.java, find: ".filter(_ -> before.isPermanent())", replace: ".filter(_ -> false)"}
+- {rule: what was promised for good was for that epoch, file: core/voting/VotingParticipant.java, find: "same ? permanentVoters : Set.of()", replace: "permanentVoters"}
+- {rule: votes for another epoch permit nothing, file: wire/Assignment.java, find: "holder.filter(h -> h.config().epoch() == epoch)", replace: "holder"}
 - {rule: a lost letter is no reason to do without votes, file: agents/PeerConnectivity.java, find: "there.filter(t -> now.minus(t).compareTo(ROUND) >= 0).isPresent()", replace: "there.isPresent()"}
 - {rule: a few disturbances in weeks do not add up, file: agents/PeerConnectivity.java, find: "now.minus(before.since()).compareTo(twice) >= 0", replace: "false"}
 - {rule: only who is heard after the loss shows that the nodes are there, file: agents/PeerConnectivity.java, find: ".filter(v -> asked.getOrDefault(v, Duration.ZERO).compareTo(since) >= 0)", replace: ""}

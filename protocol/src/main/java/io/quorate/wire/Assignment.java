@@ -14,26 +14,26 @@ import java.util.Set;
 /**
  * What a node is told of one group that lists it.
  *
- * @param group its uid
+ * @param groupUid its uid
  * @param name its namespace and name, as in {@code shop/orders-db}
  * @param key that only the group's owners have
- * @param owners where their agents listen
+ * @param peers where their agents listen
  * @param epoch of the last claim, on whatever node
- * @param licence by whose votes this node is to run the group. Without one, what was let through runs as it would without agents
+ * @param config by whose votes this node is to run the group. Without one, what was let through runs as it would without agents
  * @param withdrawn whether votes count no more under that epoch: what was let through runs as it would without agents
- * @param sealed up to which epoch nobody is to run the group any more; 0 if that is not asked for
- * @param settled earlier epochs and their nodes, where that ran before, and nothing runs any more
+ * @param epochToSeal up to which epoch nobody is to run the group any more; 0 if that is not asked for
+ * @param settledEpochs earlier epochs and their nodes, where that ran before, and nothing runs any more
  * @param pods that were let through to this node under that epoch, by uid
  */
-public record Assignment(String group, String name, String key, Map<Member, InetSocketAddress> owners, long epoch,
-        Optional<VotingConfig> licence, boolean withdrawn, long sealed, Map<Long, String> settled, Set<String> pods) {
+public record Assignment(String groupUid, String name, String key, Map<Member, InetSocketAddress> peers, long epoch,
+        Optional<VotingConfig> config, boolean withdrawn, long epochToSeal, Map<Long, String> settledEpochs, Set<String> pods) {
 
     public Assignment {
         if (key.isEmpty()) {
-            throw new IllegalArgumentException("group " + group + " has an empty key");
+            throw new IllegalArgumentException("group " + groupUid + " has an empty key");
         }
-        owners = Map.copyOf(owners);
-        settled = Map.copyOf(settled);
+        peers = Map.copyOf(peers);
+        settledEpochs = Map.copyOf(settledEpochs);
         pods = Set.copyOf(pods);
     }
 
@@ -41,26 +41,26 @@ public record Assignment(String group, String name, String key, Map<Member, Inet
      * What counts once it is told again. Under the same epoch an operator that has just begun has not heard of all agents yet: what was
      * told of them counts. One that has ended, and does not know it, can't take back that votes do not count.
      */
-    public Assignment again(Assignment next) {
+    public Assignment updatedBy(Assignment next) {
         if (epoch != next.epoch) {
             return next;
         }
-        var all = new HashMap<>(owners);
-        all.putAll(next.owners);
+        var all = new HashMap<>(peers);
+        all.putAll(next.peers);
         var without = withdrawn || next.withdrawn;
-        return new Assignment(next.group, next.name, next.key, all, next.epoch, next.licence.filter(_ -> !without),
+        return new Assignment(next.groupUid, next.name, next.key, all, next.epoch, next.config.filter(_ -> !without),
                 without,
-                next.sealed, next.settled, next.pods);
+                next.epochToSeal, next.settledEpochs, next.pods);
     }
 
     /** Who runs a group by votes goes on to do so until he is told that they do not count: others rest on it. */
-    public Assignment bound(Optional<LeaseHolder> holder) {
-        return licence.isPresent() || withdrawn || pods.isEmpty()
+    public Assignment retainingConfig(Optional<LeaseHolder> holder) {
+        return config.isPresent() || withdrawn || pods.isEmpty()
                 ? this
-                : new Assignment(group, name, key, owners, epoch,
-                        holder.filter(h -> !h.over()).map(LeaseHolder::licence)
+                : new Assignment(groupUid, name, key, peers, epoch,
+                        holder.filter(h -> !h.released()).map(LeaseHolder::config)
                                 .filter(l -> l.epoch() == epoch),
-                        false, sealed, settled, pods);
+                        false, epochToSeal, settledEpochs, pods);
     }
 
     /**
@@ -69,8 +69,8 @@ public record Assignment(String group, String name, String key, Map<Member, Inet
      *
      * @param voted the last one that it gave its vote for
      */
-    public long latest(Optional<LeaseHolder> holder, long voted) {
-        var over = licence.isPresent() && holder.filter(h -> h.over() && h.licence().epoch() == epoch).isPresent();
+    public long latestEpoch(Optional<LeaseHolder> holder, long voted) {
+        var over = config.isPresent() && holder.filter(h -> h.released() && h.config().epoch() == epoch).isPresent();
         return Math.max(over ? epoch + 1 : epoch, voted);
     }
 
@@ -82,10 +82,10 @@ public record Assignment(String group, String name, String key, Map<Member, Inet
      * @param forGood whether it has votes that never run out
      */
     public Optional<Permit> permit(String boot, Optional<LeaseHolder> holder, boolean forGood) {
-        var until = licence.isPresent() && !forGood
-                ? holder.filter(h -> h.licence().epoch() == epoch).map(LeaseHolder::until)
-                : Optional.of(licence.isEmpty() ? Permit.ALWAYS : Permit.FOR_GOOD).filter(_ -> !pods.isEmpty());
-        return until.map(t -> new Permit(group, epoch, boot, t, false));
+        var until = config.isPresent() && !forGood
+                ? holder.filter(h -> h.config().epoch() == epoch).map(LeaseHolder::expiresAt)
+                : Optional.of(config.isEmpty() ? Permit.UNLIMITED : Permit.PERMANENT).filter(_ -> !pods.isEmpty());
+        return until.map(t -> new Permit(groupUid, epoch, boot, t, false));
     }
 
     /**
@@ -95,23 +95,23 @@ public record Assignment(String group, String name, String key, Map<Member, Inet
      * @param now what the group's pods are permitted here now
      * @param uptime of this machine
      */
-    public Optional<Permit> next(String pod, Permit before, Optional<Permit> now, Duration uptime) {
-        if (before.over() || epoch < before.epoch()) {
+    public Optional<Permit> nextPermit(String pod, Permit before, Optional<Permit> now, Duration uptime) {
+        if (before.revoked() || epoch < before.epoch()) {
             return Optional.empty();
         }
         var here = pods.contains(pod);
-        if (!here && (epoch > before.epoch() || sealed >= before.epoch())) {
-            return Optional.of(before.ended());
+        if (!here && (epoch > before.epoch() || epochToSeal >= before.epoch())) {
+            return Optional.of(before.asRevoked());
         }
-        if (before.forGood() && epoch == before.epoch()) {
+        if (before.isPermanent() && epoch == before.epoch()) {
             return Optional.empty();
         }
         // What runs on under a later epoch keeps the permit that it has until there are votes for that one.
-        return now.filter(p -> p.until().isPositive())
+        return now.filter(p -> p.expiresAt().isPositive())
                 // An earlier one of this epoch may have been replaced already.
-                .filter(p -> here || p.runsOut())
-                .filter(p -> p.runsOut() || !before.runsOut() || p.epoch() > before.epoch() || withdrawn
-                        || licence.isPresent())
-                .or(() -> Optional.of(before.upTo(uptime.plus(LeaseTiming.AFTERWARDS))).filter(_ -> before.forGood()));
+                .filter(p -> here || p.hasExpiry())
+                .filter(p -> p.hasExpiry() || !before.hasExpiry() || p.epoch() > before.epoch() || withdrawn
+                        || config.isPresent())
+                .or(() -> Optional.of(before.withExpiry(uptime.plus(LeaseTiming.PERMANENT_LEASE_GRACE))).filter(_ -> before.isPermanent()));
     }
 }

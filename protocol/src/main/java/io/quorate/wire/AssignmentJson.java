@@ -1,6 +1,7 @@
 package io.quorate.wire;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.quorate.core.voting.Member;
@@ -21,11 +22,11 @@ import java.util.stream.Collectors;
  * A {@link Assignment} as it is written down.
  *
  * @param schema changes only with what older versions must not touch
- * @param licence null if the group is not to run here, or runs without one
+ * @param config null if the group is not to run here, or runs without one
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record AssignmentJson(int schema, String group, String name, String key, List<Owner> owners, long epoch,
-        VotingConfigJson licence, boolean withdrawn, long sealed, Map<Long, String> settled, Set<String> pods) {
+        @JsonProperty("licence") VotingConfigJson config, boolean withdrawn, long sealed, Map<Long, String> settled, Set<String> pods) {
 
     private static final int SCHEMA = 1;
 
@@ -39,12 +40,12 @@ public record AssignmentJson(int schema, String group, String name, String key, 
     }
 
     static AssignmentJson of(Assignment duty) {
-        return new AssignmentJson(SCHEMA, duty.group(), duty.name(), duty.key(), duty.owners().entrySet().stream()
+        return new AssignmentJson(SCHEMA, duty.groupUid(), duty.name(), duty.key(), duty.peers().entrySet().stream()
                 .map(o -> new Owner(o.getKey().node(), o.getKey().number(), o.getValue().getAddress().getHostAddress(),
                         o.getValue().getPort()))
                 .sorted(Comparator.comparing(Owner::node).thenComparingLong(Owner::number)).toList(), duty.epoch(),
-                duty.licence().map(VotingConfigJson::of).orElse(null), duty.withdrawn(), duty.sealed(),
-                new TreeMap<>(duty.settled()),
+                duty.config().map(VotingConfigJson::of).orElse(null), duty.withdrawn(), duty.epochToSeal(),
+                new TreeMap<>(duty.settledEpochs()),
                 new TreeSet<>(duty.pods()));
     }
 
@@ -52,14 +53,14 @@ public record AssignmentJson(int schema, String group, String name, String key, 
     public static Assignment read(String text) {
         try {
             return Json.read(text, new TypeReference<AssignmentJson>() {
-            }).duty();
+            }).toAssignment();
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(Json.words(e), e);
         }
     }
 
     /** @throws IllegalArgumentException if it is not whole, or of a later version */
-    Assignment duty() {
+    Assignment toAssignment() {
         if (schema != SCHEMA) {
             throw new IllegalArgumentException("schema " + schema + "; this version knows " + SCHEMA);
         }
@@ -70,7 +71,7 @@ public record AssignmentJson(int schema, String group, String name, String key, 
         return new Assignment(group, name, key, owners.stream().collect(Collectors.toMap(
                 o -> new Member(o.node(), o.number()),
                 o -> new InetSocketAddress(InetAddress.ofLiteral(o.address()), o.port()))), epoch,
-                Optional.ofNullable(licence).map(VotingConfigJson::licence), withdrawn, sealed,
+                Optional.ofNullable(config).map(VotingConfigJson::toConfig), withdrawn, sealed,
                 Objects.requireNonNullElse(settled, Map.of()), pods);
     }
 }

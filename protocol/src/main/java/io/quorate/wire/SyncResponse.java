@@ -1,6 +1,7 @@
 package io.quorate.wire;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.quorate.json.Json;
@@ -15,20 +16,20 @@ import java.util.List;
  * @param version of this answer, for the next question
  * @param address of the replica that answers, as in {@code 10.1.2.3:8443}: a Service may lead the next question to another
  * @param groups what its node is to know of each
- * @param over uids of groups of which it is to keep nothing, as they went on without this node
- * @param gone the same, as they do not exist any more
+ * @param unassignedGroups uids of groups of which it is to keep nothing, as they went on without this node
+ * @param deletedGroups the same, as they do not exist any more
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record SyncResponse(String version, String address, List<AssignmentJson> groups, List<String> over,
-        List<String> gone) {
+public record SyncResponse(String version, String address, List<AssignmentJson> groups, @JsonProperty("over") List<String> unassignedGroups,
+        @JsonProperty("gone") List<String> deletedGroups) {
 
     public static SyncResponse of(InetSocketAddress here, String version, Collection<Assignment> duties,
             List<String> over,
             List<String> gone) {
-        return new SyncResponse(version, text(here), duties.stream().map(AssignmentJson::of).toList(), over, gone);
+        return new SyncResponse(version, hostAndPort(here), duties.stream().map(AssignmentJson::of).toList(), over, gone);
     }
 
-    private static String text(InetSocketAddress here) {
+    private static String hostAndPort(InetSocketAddress here) {
         var host = here.getAddress().getHostAddress();
         return (here.getAddress() instanceof Inet6Address ? "[" + host + "]" : host) + ":" + here.getPort();
     }
@@ -44,7 +45,7 @@ public record SyncResponse(String version, String address, List<AssignmentJson> 
     }
 
     /** @throws IllegalArgumentException if one is not whole, or of a later version */
-    public List<Assignment> duties() {
-        return groups.stream().map(AssignmentJson::duty).toList();
+    public List<Assignment> assignments() {
+        return groups.stream().map(AssignmentJson::toAssignment).toList();
     }
 }

@@ -12,12 +12,12 @@ import java.util.List;
 public record VotingConfigJson(long epoch, List<Member> voters, long hold, long lock) {
 
     public static VotingConfigJson of(VotingConfig licence) {
-        return new VotingConfigJson(licence.epoch(), licence.voters(), licence.terms().hold().toMillis(),
-                licence.terms().lock().toMillis());
+        return new VotingConfigJson(licence.epoch(), licence.voters(), licence.timing().hold().toMillis(),
+                licence.timing().lock().toMillis());
     }
 
     /** @throws IllegalArgumentException if nobody could live by it */
-    public VotingConfig licence() {
+    public VotingConfig toConfig() {
         return new VotingConfig(epoch, voters, new LeaseTiming(Duration.ofMillis(hold), Duration.ofMillis(lock)));
     }
 }

@@ -36,57 +36,57 @@ class AssignmentTest {
     /** The others have heard that nothing runs under it any more. */
     @Test
     void what_is_to_run_under_an_epoch_that_is_over_needs_a_later_one() {
-        var over = Optional.of(LeaseHolder.started(licence(7), true));
+        var over = Optional.of(LeaseHolder.restore(licence(7), true));
 
-        assertThat(told(true, 0).latest(over, 5)).isEqualTo(8);
-        assertThat(told(false, 0).latest(over, 5)).isEqualTo(7);
-        assertThat(told(true, 0).latest(Optional.of(LeaseHolder.of(licence(7))), 9)).isEqualTo(9);
+        assertThat(told(true, 0).latestEpoch(over, 5)).isEqualTo(8);
+        assertThat(told(false, 0).latestEpoch(over, 5)).isEqualTo(7);
+        assertThat(told(true, 0).latestEpoch(Optional.of(LeaseHolder.of(licence(7))), 9)).isEqualTo(9);
     }
 
     @Test
     void a_pod_may_run_for_as_long_as_its_node_has_votes() {
         var later = permit(7, SOON.plusSeconds(1));
 
-        assertThat(told(true, 0, "db-0").next("db-0", BY_VOTES, Optional.of(later), NOW)).contains(later);
+        assertThat(told(true, 0, "db-0").nextPermit("db-0", BY_VOTES, Optional.of(later), NOW)).contains(later);
     }
 
     @Test
     void a_pod_of_which_nothing_new_is_known_keeps_its_permit() {
-        assertThat(told(true, 0, "db-0").next("db-0", BY_VOTES, Optional.empty(), NOW)).isEmpty();
-        assertThat(told(true, 0, "db-0").next("db-0", permit(8, SOON), Optional.of(BY_VOTES), NOW)).as("told late")
+        assertThat(told(true, 0, "db-0").nextPermit("db-0", BY_VOTES, Optional.empty(), NOW)).isEmpty();
+        assertThat(told(true, 0, "db-0").nextPermit("db-0", permit(8, SOON), Optional.of(BY_VOTES), NOW)).as("told late")
                 .isEmpty();
     }
 
     /** What runs without votes is to get used to them. */
     @Test
     void a_pod_that_ran_before_its_node_has_votes_runs_on() {
-        assertThat(told(true, 0, "db-0").next("db-0", permit(6, Permit.ALWAYS), Optional.of(permit(7, Duration.ZERO)),
+        assertThat(told(true, 0, "db-0").nextPermit("db-0", permit(6, Permit.UNLIMITED), Optional.of(permit(7, Duration.ZERO)),
                 NOW))
                 .isEmpty();
     }
 
     @Test
     void a_pod_never_runs_again_once_its_group_is_elsewhere() {
-        assertThat(told(true, 0, "db-1").next("db-0", permit(6, SOON), Optional.of(BY_VOTES), NOW))
-                .hasValueSatisfying(p -> assertThat(p.over()).isTrue());
-        assertThat(told(false, 7).next("db-0", BY_VOTES, Optional.empty(), NOW)).as("the others have promised that")
-                .hasValueSatisfying(p -> assertThat(p.over()).isTrue());
-        assertThat(told(true, 0, "db-0").next("db-0", BY_VOTES.ended(), Optional.of(BY_VOTES), NOW)).isEmpty();
+        assertThat(told(true, 0, "db-1").nextPermit("db-0", permit(6, SOON), Optional.of(BY_VOTES), NOW))
+                .hasValueSatisfying(p -> assertThat(p.revoked()).isTrue());
+        assertThat(told(false, 7).nextPermit("db-0", BY_VOTES, Optional.empty(), NOW)).as("the others have promised that")
+                .hasValueSatisfying(p -> assertThat(p.revoked()).isTrue());
+        assertThat(told(true, 0, "db-0").nextPermit("db-0", BY_VOTES.asRevoked(), Optional.of(BY_VOTES), NOW)).isEmpty();
     }
 
     /** Its node asks for votes on this epoch, and then the others keep the last promise only for a while. */
     @Test
     void a_pod_that_ran_for_good_under_an_earlier_epoch_does_so_no_more() {
-        var forGood = permit(6, Permit.FOR_GOOD);
+        var forGood = permit(6, Permit.PERMANENT);
         var none = Optional.of(permit(7, Duration.ZERO));
 
-        var next = told(true, 0, "db-0").next("db-0", forGood, none, NOW);
+        var next = told(true, 0, "db-0").nextPermit("db-0", forGood, none, NOW);
 
         assertThat(next).contains(permit(6, NOW.plusSeconds(29)));
-        assertThat(told(true, 0, "db-0").next("db-0", next.get(), none, NOW.plusSeconds(1))).as("nor any longer")
+        assertThat(told(true, 0, "db-0").nextPermit("db-0", next.get(), none, NOW.plusSeconds(1))).as("nor any longer")
                 .isEmpty();
-        assertThat(told(true, 0, "db-0").next("db-0", forGood, Optional.of(BY_VOTES), NOW)).contains(BY_VOTES);
-        assertThat(told(true, 0, "db-0").next("db-0", permit(7, Permit.FOR_GOOD), none, NOW)).isEmpty();
+        assertThat(told(true, 0, "db-0").nextPermit("db-0", forGood, Optional.of(BY_VOTES), NOW)).contains(BY_VOTES);
+        assertThat(told(true, 0, "db-0").nextPermit("db-0", permit(7, Permit.PERMANENT), none, NOW)).isEmpty();
     }
 
     /** It stops, and another may run in its place already. */
@@ -96,8 +96,8 @@ class AssignmentTest {
                 Set.of("db-1"));
         var always = withdrawn.permit(BOOT, Optional.empty(), false);
 
-        assertThat(withdrawn.next("db-1", BY_VOTES, always, NOW)).isEqualTo(always).isPresent();
-        assertThat(withdrawn.next("db-0", BY_VOTES, always, NOW)).isEmpty();
+        assertThat(withdrawn.nextPermit("db-1", BY_VOTES, always, NOW)).isEqualTo(always).isPresent();
+        assertThat(withdrawn.nextPermit("db-0", BY_VOTES, always, NOW)).isEmpty();
     }
 
     @Test

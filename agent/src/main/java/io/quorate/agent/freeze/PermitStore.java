@@ -40,13 +40,13 @@ public final class PermitStore {
     public synchronized void put(String pod, Permit permit) throws IOException {
         var file = folder.resolve(pod);
         try {
-            Files.move(Files.writeString(folder.resolve(pod + half), permit.text()), file,
+            Files.move(Files.writeString(folder.resolve(pod + half), permit.format()), file,
                     StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             if (!Files.exists(file)) {
                 throw e;
             }
-            overwrite(file, permit.text());
+            overwrite(file, permit.format());
         }
     }
 
@@ -90,7 +90,7 @@ public final class PermitStore {
                 var pod = file.getFileName().toString();
                 if (!pod.endsWith(HALF)) {
                     try {
-                        all.put(pod, Permit.read(Files.readString(file)));
+                        all.put(pod, Permit.parse(Files.readString(file)));
                     } catch (NoSuchFileException _) {
                         // It has ended.
                     } catch (IOException e) {

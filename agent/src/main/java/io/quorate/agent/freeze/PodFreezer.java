@@ -65,7 +65,7 @@ public final class PodFreezer {
         try {
             var now = uptime.get();
             return !due(now)
-                    && known.values().stream().allMatch(p -> p.filter(permit -> permit.holds(boot, now)).isPresent());
+                    && known.values().stream().allMatch(p -> p.filter(permit -> permit.isValid(boot, now)).isPresent());
         } catch (RuntimeException _) {
             return false;
         }
@@ -113,7 +113,7 @@ public final class PodFreezer {
         }
         // Each time anew: a container runtime may have thawed it.
         group.freeze();
-        var over = known.get(pod).filter(Permit::over).isPresent();
+        var over = known.get(pod).filter(Permit::revoked).isPresent();
         if (halted.add(pod)) {
             says.accept("pod " + pod + (over
                     ? " is ended: its group may run elsewhere by now"
@@ -127,7 +127,7 @@ public final class PodFreezer {
     /** While the time is not known, nothing may run. */
     private boolean holds(String pod) {
         try {
-            return known.get(pod).filter(p -> p.holds(boot, uptime.get())).isPresent();
+            return known.get(pod).filter(p -> p.isValid(boot, uptime.get())).isPresent();
         } catch (RuntimeException e) {
             says.accept("how late is it? " + e);
             return false;

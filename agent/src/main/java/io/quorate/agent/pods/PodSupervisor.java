@@ -81,18 +81,18 @@ public final class PodSupervisor implements StartGate {
 
     /** Whether anything here lives by votes. */
     public boolean guarded() throws IOException {
-        return permits.all().values().stream().anyMatch(p -> p.map(Permit::runsOut).orElse(true));
+        return permits.all().values().stream().anyMatch(p -> p.map(Permit::hasExpiry).orElse(true));
     }
 
     /** Groups of which a process is here that lives by votes, halted or not. */
     public Set<String> running() throws IOException {
         var here = permits.all();
-        here.values().removeIf(p -> p.filter(Permit::runsOut).isEmpty());
+        here.values().removeIf(p -> p.filter(Permit::hasExpiry).isEmpty());
         var groups = new HashSet<String>();
         for (var pod : Cgroup.find(controlGroups, here.keySet()).entrySet()) {
             try {
                 if (pod.getValue().populated()) {
-                    here.get(pod.getKey()).map(Permit::group).ifPresent(groups::add);
+                    here.get(pod.getKey()).map(Permit::groupUid).ifPresent(groups::add);
                 }
             } catch (IOException _) {
                 // It has ended just now, and its control group went with it.
@@ -104,9 +104,9 @@ public final class PodSupervisor implements StartGate {
     /** What lives by votes is halted, as nobody is left who would renew its permits. */
     public void halt() throws IOException {
         for (var started : permits.all().entrySet()) {
-            var permit = started.getValue().filter(Permit::runsOut);
+            var permit = started.getValue().filter(Permit::hasExpiry);
             if (permit.isPresent()) {
-                permits.renew(started.getKey(), permit.get().halted());
+                permits.renew(started.getKey(), permit.get().asExpired());
             }
         }
         brake.regulate(permits.all());
@@ -118,8 +118,8 @@ public final class PodSupervisor implements StartGate {
     /** By group. */
     public Map<String, List<Started>> started() {
         var started = new HashMap<String, List<Started>>();
-        known.forEach((uid, permit) -> permit.filter(p -> !p.over()).ifPresent(
-                p -> started.computeIfAbsent(p.group(), _ -> new ArrayList<>()).add(new Started(uid, p))));
+        known.forEach((uid, permit) -> permit.filter(p -> !p.revoked()).ifPresent(
+                p -> started.computeIfAbsent(p.groupUid(), _ -> new ArrayList<>()).add(new Started(uid, p))));
         return started;
     }
 
@@ -129,10 +129,10 @@ public final class PodSupervisor implements StartGate {
      */
     public void forget(String group, boolean gone) throws IOException {
         for (var started : permits.all().entrySet()) {
-            var permit = started.getValue().filter(p -> p.group().equals(group) && !p.over());
+            var permit = started.getValue().filter(p -> p.groupUid().equals(group) && !p.revoked());
             if (permit.isPresent()) {
-                var goesOn = gone && permit.get().holds(boot, uptime.get());
-                permits.renew(started.getKey(), goesOn ? permit.get().released() : permit.get().ended());
+                var goesOn = gone && permit.get().isValid(boot, uptime.get());
+                permits.renew(started.getKey(), goesOn ? permit.get().asReleased() : permit.get().asRevoked());
                 if (goesOn) {
                     released.add(started.getKey(), permit.get().epoch());
                 }
@@ -155,7 +155,7 @@ public final class PodSupervisor implements StartGate {
 
     /** A file that can't be read is made anew for what may run here. Of which epoch it was, nobody knows. */
     private Optional<Permit> lost(String pod) {
-        return duty(pod).map(d -> new Permit(d.group(), 0, boot, Duration.ZERO, false));
+        return duty(pod).map(d -> new Permit(d.groupUid(), 0, boot, Duration.ZERO, false));
     }
 
     private Optional<Assignment> duty(String pod) {
@@ -164,23 +164,23 @@ public final class PodSupervisor implements StartGate {
 
     /** Empty if nothing new is known. */
     private Optional<Permit> next(String pod, Permit permit) {
-        return agent.duty(permit.group()).flatMap(d -> d.next(pod, permit, permit(d), uptime.get()));
+        return agent.duty(permit.groupUid()).flatMap(d -> d.nextPermit(pod, permit, permit(d), uptime.get()));
     }
 
     /** What the group's pods are permitted now; empty if it is not to run here at all. */
     private Optional<Permit> permit(Assignment duty) {
-        return duty.permit(boot, agent.holder(duty.group()), agent.forGood(duty.group()));
+        return duty.permit(boot, agent.holder(duty.groupUid()), agent.forGood(duty.groupUid()));
     }
 
     /** Of which nothing is here any more, and nothing is to come. */
     private void leave(Map<String, Optional<Permit>> started) {
         var here = new HashSet<String>();
-        started.values().forEach(p -> here.add(p.map(Permit::group).orElse("")));
+        started.values().forEach(p -> here.add(p.map(Permit::groupUid).orElse("")));
         for (var duty : agent.duties()) {
-            var away = duty.licence().isEmpty() && duty.pods().isEmpty();
+            var away = duty.config().isEmpty() && duty.pods().isEmpty();
             // Whose permit can't be read may be of any group.
-            if (away && !here.contains(duty.group()) && !here.contains("")) {
-                agent.left(duty.group(), duty.epoch());
+            if (away && !here.contains(duty.groupUid()) && !here.contains("")) {
+                agent.left(duty.groupUid(), duty.epoch());
             }
         }
     }
@@ -223,7 +223,7 @@ public final class PodSupervisor implements StartGate {
     private Optional<Permit> permitted(String pod) {
         var duty = duty(pod);
         return (duty.isPresent() ? duty.flatMap(this::permit) : released.permit(pod, boot))
-                .filter(p -> p.holds(boot, uptime.get()));
+                .filter(p -> p.isValid(boot, uptime.get()));
     }
 
     /** Under which epoch a pod may start now. What starts before its control group is known could not be halted. */

@@ -33,12 +33,12 @@ public record ReleasedPodStore(Path folder) {
     Optional<Permit> permit(String pod, String boot) {
         try {
             return Optional
-                    .of(new Permit("-", Long.parseLong(AtomicFile.text(folder.resolve(pod))), boot, Permit.ALWAYS,
+                    .of(new Permit("-", Long.parseLong(AtomicFile.text(folder.resolve(pod))), boot, Permit.UNLIMITED,
                             false));
         } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (IOException | NumberFormatException _) {
-            return Optional.of(new Permit("-", 0, boot, Permit.ALWAYS, false));
+            return Optional.of(new Permit("-", 0, boot, Permit.UNLIMITED, false));
         }
     }
 

@@ -41,7 +41,7 @@ public final class AssignmentStore {
 
     /** Writes it down, unless it stands there already. */
     public void put(Assignment duty) throws IOException {
-        var file = folder.resolve(duty.group());
+        var file = folder.resolve(duty.groupUid());
         var text = AssignmentJson.write(duty);
         if (!Files.exists(file) || !AtomicFile.text(file).equals(text)) {
             try {

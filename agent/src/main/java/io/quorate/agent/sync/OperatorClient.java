@@ -158,11 +158,11 @@ public final class OperatorClient implements AutoCloseable {
     }
 
     private void keep(SyncResponse answer) throws IOException {
-        for (var duty : answer.duties()) {
+        for (var duty : answer.assignments()) {
             duties.put(duty);
         }
-        forget(answer.over(), false);
-        forget(answer.gone(), true);
+        forget(answer.unassignedGroups(), false);
+        forget(answer.deletedGroups(), true);
         known = answer.version();
         operators.answered(answer.address());
     }
@@ -179,29 +179,29 @@ public final class OperatorClient implements AutoCloseable {
         var now = BootClock.uptime();
         return new SyncRequest(agent.self().number(), agent.address().getAddress().getHostAddress(),
                 agent.address().getPort(), known, agent.duties().stream()
-                        .map(d -> known(d, started.getOrDefault(d.group(), List.of()), now)).toList(),
+                        .map(d -> known(d, started.getOrDefault(d.groupUid(), List.of()), now)).toList(),
                 Optional.of(refused).filter(r -> !r.isEmpty()).or(agent::trouble).or(pods::trouble).orElse(null));
     }
 
-    private SyncRequest.Group known(Assignment duty, List<PodSupervisor.Started> here, Duration now) {
-        var last = agent.holder(duty.group());
-        var holder = last.filter(h -> !h.over());
+    private SyncRequest.GroupState known(Assignment duty, List<PodSupervisor.Started> here, Duration now) {
+        var last = agent.holder(duty.groupUid());
+        var holder = last.filter(h -> !h.released());
         var lives = holder.filter(_ -> !duty.withdrawn());
-        var epoch = duty.licence().map(VotingConfig::epoch).orElse(0L);
-        return new SyncRequest.Group(duty.group(), duty.name(),
-                duty.latest(last, agent.voted(duty.group())),
-                lives.map(h -> VotingConfigJson.of(h.licence())).orElse(null),
-                lives.filter(h -> now.compareTo(h.until()) < 0).isPresent(), uids(here, epoch, true),
-                uids(here, epoch, false), agent.vote(duty.group()).map(Member::node).orElse(""),
-                agent.sealed(duty.group()),
-                holder.map(h -> h.reaches(now)).orElse(null));
+        var epoch = duty.config().map(VotingConfig::epoch).orElse(0L);
+        return new SyncRequest.GroupState(duty.groupUid(), duty.name(),
+                duty.latestEpoch(last, agent.voted(duty.groupUid())),
+                lives.map(h -> VotingConfigJson.of(h.config())).orElse(null),
+                lives.filter(h -> now.compareTo(h.expiresAt()) < 0).isPresent(), uids(here, epoch, true),
+                uids(here, epoch, false), agent.vote(duty.groupUid()).map(Member::node).orElse(""),
+                agent.sealed(duty.groupUid()),
+                holder.map(h -> h.reachesMajority(now)).orElse(null));
     }
 
     /** @param guarded whether they are halted once the votes for an epoch are gone */
     private static Set<String> uids(List<PodSupervisor.Started> pods, long epoch, boolean guarded) {
         var uids = new HashSet<String>();
         for (var pod : pods) {
-            if (guarded == (pod.permit().runsOut() && pod.permit().epoch() == epoch)) {
+            if (guarded == (pod.permit().hasExpiry() && pod.permit().epoch() == epoch)) {
                 uids.add(pod.uid());
             }
         }

@@ -32,7 +32,7 @@ final class GroupVoter {
         this.group = group;
         this.home = home;
         this.uptime = uptime;
-        seat = new AtomicReference<>(VotingParticipant.started(home.of(group), uptime.get()));
+        seat = new AtomicReference<>(VotingParticipant.restore(home.of(group), uptime.get()));
     }
 
     /** As it is now. */
@@ -45,15 +45,15 @@ final class GroupVoter {
 
     void begins(long epoch) throws IOException {
         var now = uptime.get();
-        promise(s -> s.begins(epoch, now));
+        promise(s -> s.join(epoch, now));
     }
 
     void told(VotingConfig licence) throws IOException {
-        promise(s -> s.told(licence));
+        promise(s -> s.withConfig(licence));
     }
 
     void ended(long epoch) throws IOException {
-        promise(s -> s.ended(epoch));
+        promise(s -> s.release(epoch));
     }
 
     private void promise(UnaryOperator<VotingParticipant> change) throws IOException {
@@ -67,13 +67,13 @@ final class GroupVoter {
 
     /** Answers may come in meanwhile: they change nothing that is kept. */
     private void keep(UnaryOperator<VotingParticipant> change) throws IOException {
-        home.keep(group, change.apply(seat()).promises());
+        home.keep(group, change.apply(seat()).persistentState());
         seat.updateAndGet(change);
     }
 
     void seal(long epoch) throws IOException {
         var now = uptime.get();
-        if (seat().sealed() < epoch && seat().voter().free(now) && writing.tryLock()) {
+        if (seat().sealedEpoch() < epoch && seat().voter().isFree(now) && writing.tryLock()) {
             try {
                 keep(s -> s.seal(epoch, now));
             } finally {
@@ -83,24 +83,24 @@ final class GroupVoter {
     }
 
     void end(long number) {
-        seat.updateAndGet(s -> s.ends(number));
+        seat.updateAndGet(s -> s.requestPermanentVotes(number));
     }
 
     /** The next question to all voters, if this node is to run the group. */
     Optional<VoteMessage.Asks> asks(long number) {
         var now = uptime.get();
-        return seat.updateAndGet(s -> s.asks(number, now)).question(home.self(), now)
-                .map(q -> new VoteMessage.Asks(group, number, q.epoch(), q.lock(), q.votes()));
+        return seat.updateAndGet(s -> s.recordRequest(number, now)).nextRequest(home.self(), now)
+                .map(q -> new VoteMessage.Asks(group, number, q.epoch(), q.lock(), q.wantsVote()));
     }
 
     /** Returns whether enough are there now to ask them for votes, and were not before. */
     boolean answered(Member by, VoteMessage.Answers note) {
-        var before = seat.getAndUpdate(s -> s.answered(note.number(), by, note.yes(), note.highest()));
+        var before = seat.getAndUpdate(s -> s.recordResponse(note.number(), by, note.yes(), note.highest()));
         return !wants(before) && wants(seat());
     }
 
     private boolean wants(VotingParticipant then) {
-        return then.question(home.self(), uptime.get()).filter(VoteRequest::votes).isPresent();
+        return then.nextRequest(home.self(), uptime.get()).filter(VoteRequest::wantsVote).isPresent();
     }
 
     /**
@@ -115,10 +115,10 @@ final class GroupVoter {
             return Optional.empty();
         }
         try {
-            var answer = seat().answer(new VoteRequest(asks, note.epoch(), note.lock(), note.votes()), uptime.get(),
+            var answer = seat().respond(new VoteRequest(asks, note.epoch(), note.lock(), note.votes()), uptime.get(),
                     settled);
-            keep(s -> s.votes(answer.next()));
-            return Optional.of(new VoteMessage.Answers(group, note.number(), answer.next().highest(), answer.yes()));
+            keep(s -> s.withVoter(answer.next()));
+            return Optional.of(new VoteMessage.Answers(group, note.number(), answer.next().highestEpoch(), answer.granted()));
         } finally {
             writing.unlock();
         }
@@ -128,7 +128,7 @@ final class GroupVoter {
     void over(Member by, VoteMessage.Over note) {
         if (writing.tryLock()) {
             try {
-                seat.updateAndGet(s -> s.votes(s.voter().over(by, note.epoch())));
+                seat.updateAndGet(s -> s.withVoter(s.voter().release(by, note.epoch())));
             } finally {
                 writing.unlock();
             }

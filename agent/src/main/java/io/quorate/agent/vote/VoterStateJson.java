@@ -28,10 +28,10 @@ record VoterStateJson(int schema, long epoch, Member holder, long lock, long lon
     private static final int SCHEMA = 1;
 
     static String write(VoterState promises) {
-        var word = promises.word();
+        var word = promises.vote();
         return Json.write(new VoterStateJson(SCHEMA, word.epoch(), word.holder().orElse(null), word.lock().toMillis(),
-                word.longer().toMillis(),
-                promises.licence().map(VotingConfigJson::of).orElse(null), promises.over()));
+                word.inheritedLock().toMillis(),
+                promises.config().map(VotingConfigJson::of).orElse(null), promises.released()));
     }
 
     /** @throws IllegalArgumentException if it is not whole, or of a later version */
@@ -45,7 +45,7 @@ record VoterStateJson(int schema, long epoch, Member holder, long lock, long lon
             return new VoterState(
                     new PersistedVote(file.epoch(), Optional.ofNullable(file.holder()), Duration.ofMillis(file.lock()),
                             Duration.ofMillis(file.longer())),
-                    Optional.ofNullable(file.licence()).map(VotingConfigJson::licence), file.over());
+                    Optional.ofNullable(file.licence()).map(VotingConfigJson::toConfig), file.over());
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(Json.words(e), e);
         }

@@ -96,26 +96,26 @@ public final class VotingService implements AutoCloseable {
 
     /** It is told of a group that lists this node. What is older than what it knows, it has been told late. */
     public void told(Assignment duty) throws IOException {
-        var known = Math.max(duty(duty.group()).map(Assignment::epoch).orElse(0L),
-                holder(duty.group()).map(h -> h.licence().epoch()).orElse(0L));
+        var known = Math.max(duty(duty.groupUid()).map(Assignment::epoch).orElse(0L),
+                holder(duty.groupUid()).map(h -> h.config().epoch()).orElse(0L));
         if (duty.epoch() < known) {
             return;
         }
-        if (!duties.containsKey(duty.group())) {
-            votes(duty.group()).begins(duty.epoch());
+        if (!duties.containsKey(duty.groupUid())) {
+            votes(duty.groupUid()).begins(duty.epoch());
         }
-        if (duty.licence().isPresent()) {
-            votes(duty.group()).told(duty.licence().get());
-            left.remove(duty.group());
+        if (duty.config().isPresent()) {
+            votes(duty.groupUid()).told(duty.config().get());
+            left.remove(duty.groupUid());
         }
-        duties.merge(duty.group(), duty.bound(holder(duty.group())), Assignment::again);
+        duties.merge(duty.groupUid(), duty.retainingConfig(holder(duty.groupUid())), Assignment::updatedBy);
     }
 
     /** It promises what it is asked to where nobody has its vote. That may take as long as the disk does. */
     public void seal() {
         for (var duty : duties.values()) {
             try {
-                votes(duty.group()).seal(duty.sealed());
+                votes(duty.groupUid()).seal(duty.epochToSeal());
             } catch (IOException e) {
                 LOG.error("nobody can follow for group {}, as it can't be written down: {}", duty.name(),
                         e.toString());
@@ -130,34 +130,34 @@ public final class VotingService implements AutoCloseable {
 
     /** Whether a group runs here by votes that never run out. */
     public boolean forGood(String group) {
-        return votes(group).seat().forGood();
+        return votes(group).seat().hasPermanentLease();
     }
 
     /** Whether anybody may still want this node's vote for good. */
     public boolean owes() {
-        return votes.values().stream().anyMatch(v -> v.seat().owes(uptime.get()));
+        return votes.values().stream().anyMatch(v -> v.seat().hasExpiringGrant(uptime.get()));
     }
 
     /** Who has this node's vote now. */
     public Optional<Member> vote(String group) {
-        return votes(group).seat().given(uptime.get());
+        return votes(group).seat().currentGrantee(uptime.get());
     }
 
     /** Groups for which whoever has this node's vote has fallen silent. */
     public Set<String> unheard() {
-        return votes.entrySet().stream().filter(v -> v.getValue().seat().voter().unheard(uptime.get()))
+        return votes.entrySet().stream().filter(v -> v.getValue().seat().voter().isRenewalOverdue(uptime.get()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
     /** The last epoch that it gave its vote for. */
     public long voted(String group) {
-        return votes(group).seat().voter().word().epoch();
+        return votes(group).seat().voter().vote().epoch();
     }
 
     /** Up to which epoch nobody will get it any more. */
     public long sealed(String group) {
-        return votes(group).seat().sealed();
+        return votes(group).seat().sealedEpoch();
     }
 
     /** The group is gone, or goes on without this node. */
@@ -183,12 +183,12 @@ public final class VotingService implements AutoCloseable {
 
     /** Nothing of the group runs here any more, nor will under this epoch: the others need not wait. No disk holds the caller up. */
     public void left(String group, long epoch) {
-        var holder = holder(group).filter(h -> !h.over() && h.licence().epoch() <= epoch);
+        var holder = holder(group).filter(h -> !h.released() && h.config().epoch() <= epoch);
         if (holder.isPresent() && leaving.add(group)) {
             leavers.execute(() -> {
                 try {
                     votes(group).ended(epoch);
-                    left.put(group, uptime.get().plus(holder.get().licence().terms().lock()));
+                    left.put(group, uptime.get().plus(holder.get().config().timing().lock()));
                 } catch (IOException e) {
                     LOG.error("the others wait for a group that has left, as it can't be written down: {}",
                             e.toString());
@@ -208,7 +208,7 @@ public final class VotingService implements AutoCloseable {
     private void ask(Collection<Assignment> about, Predicate<Member> whom) {
         var letters = new HashMap<Map.Entry<Member, InetSocketAddress>, List<VoteMessage>>();
         for (var duty : about) {
-            note(duty).ifPresent(note -> duty.owners().entrySet().stream().filter(o -> whom.test(o.getKey()))
+            note(duty).ifPresent(note -> duty.peers().entrySet().stream().filter(o -> whom.test(o.getKey()))
                     .forEach(owner -> letters.computeIfAbsent(owner, _ -> new ArrayList<>()).add(note)));
         }
         letters.forEach((to, notes) -> {
@@ -223,10 +223,10 @@ public final class VotingService implements AutoCloseable {
 
     private Optional<VoteMessage> note(Assignment duty) {
         // Where votes do not count it goes on to look who is there: they may count again.
-        return duty.licence().isPresent() || duty.withdrawn() && !duty.pods().isEmpty()
-                ? votes(duty.group()).asks(number.incrementAndGet()).map(a -> duty.withdrawn() ? a.withoutVote() : a)
-                : holder(duty.group()).filter(h -> h.over() && left.containsKey(duty.group()))
-                        .map(h -> new VoteMessage.Over(duty.group(), h.licence().epoch()));
+        return duty.config().isPresent() || duty.withdrawn() && !duty.pods().isEmpty()
+                ? votes(duty.groupUid()).asks(number.incrementAndGet()).map(a -> duty.withdrawn() ? a.withoutVote() : a)
+                : holder(duty.groupUid()).filter(h -> h.released() && left.containsKey(duty.groupUid()))
+                        .map(h -> new VoteMessage.Over(duty.groupUid(), h.config().epoch()));
     }
 
     private void listen() {
@@ -268,7 +268,7 @@ public final class VotingService implements AutoCloseable {
             writers.execute(() -> {
                 var answers = new HashMap<InetSocketAddress, List<VoteMessage>>();
                 for (var note : asked) {
-                    var where = duty(note.group()).map(d -> d.owners().get(letter.from()));
+                    var where = duty(note.group()).map(d -> d.peers().get(letter.from()));
                     where.flatMap(_ -> read(letter.from(), note)).ifPresent(
                             a -> answers.computeIfAbsent(where.orElseThrow(), _ -> new ArrayList<>()).add(a));
                 }
@@ -292,7 +292,7 @@ public final class VotingService implements AutoCloseable {
         try {
             return switch (note) {
                 case VoteMessage.Asks asks ->
-                    own.answer(from, asks, duty(note.group()).map(Assignment::settled).orElse(Map.of()));
+                    own.answer(from, asks, duty(note.group()).map(Assignment::settledEpochs).orElse(Map.of()));
                 case VoteMessage.Over over -> {
                     own.over(from, over);
                     yield Optional.empty();

@@ -35,7 +35,7 @@ class PermitStoreTest {
         noRoomBeside("db-1");
 
         for (var next : new Permit[]{new Permit("db", 10, "boot-1", Duration.ofSeconds(1000), false),
-                PERMIT.halted()}) {
+                PERMIT.asExpired()}) {
             permits.renew("db-0", next);
 
             assertThat(permits.all()).isEqualTo(Map.of("db-0", Optional.of(next)));

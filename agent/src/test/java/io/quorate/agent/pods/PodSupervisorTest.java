@@ -269,7 +269,7 @@ class PodSupervisorTest {
         pods.getFirst().forget(GROUP, true);
 
         assertThat(
-                new PermitStore(dir.resolve("permits-0"), System.out::println).all().get(pod.uid).orElseThrow().over())
+                new PermitStore(dir.resolve("permits-0"), System.out::println).all().get(pod.uid).orElseThrow().revoked())
                 .isTrue();
     }
 
@@ -281,7 +281,7 @@ class PodSupervisorTest {
         awaitStart(0);
         pods.getFirst().look();
         assertThat(pods.getFirst().started().get(GROUP)).singleElement().returns(pod.uid, PodSupervisor.Started::uid)
-                .returns(true, p -> p.permit().runsOut());
+                .returns(true, p -> p.permit().hasExpiry());
         var seal = new Assignment(GROUP, "shop/orders-db", KEY, owners(), 1, Optional.empty(), false, 1, Map.of(),
                 Set.of());
         Awaitility.await("it has their votes")
@@ -346,7 +346,7 @@ class PodSupervisorTest {
         pod.isHalted();
         agents.get(1).round();
         Awaitility.await("the third has answered").until(
-                () -> agents.get(1).holder(GROUP).orElseThrow().heard().containsKey(agents.get(2).self()));
+                () -> agents.get(1).holder(GROUP).orElseThrow().lastResponses().containsKey(agents.get(2).self()));
         assertThat(pods.get(1).admitted(pod.uid)).isEmpty();
 
         passes(2);

@@ -63,10 +63,10 @@ class AssignmentStoreTest {
     @Test
     void the_disk_is_read_only_once_something_was_written() throws IOException {
         duties.news();
-        Files.delete(dir.resolve("duties").resolve(VOTES.group()));
+        Files.delete(dir.resolve("duties").resolve(VOTES.groupUid()));
         assertThat(duties.news().gone()).isEmpty();
 
-        var next = new Assignment(VOTES.group(), VOTES.name(), VOTES.key(), VOTES.owners(), 4, Optional.empty(), false,
+        var next = new Assignment(VOTES.groupUid(), VOTES.name(), VOTES.key(), VOTES.peers(), 4, Optional.empty(), false,
                 2,
                 Map.of(), Set.of());
         duties.put(next);
@@ -77,16 +77,16 @@ class AssignmentStoreTest {
     @Test
     void a_group_that_is_gone_is_told_of_once() throws IOException {
         duties.news();
-        duties.remove(RUNS.group());
+        duties.remove(RUNS.groupUid());
 
-        assertThat(duties.news()).isEqualTo(new AssignmentStore.News(List.of(), Set.of(RUNS.group())));
+        assertThat(duties.news()).isEqualTo(new AssignmentStore.News(List.of(), Set.of(RUNS.groupUid())));
         assertThat(duties.news().gone()).isEmpty();
     }
 
     @Test
     void what_could_not_be_written_down_is_news_again() throws IOException {
         duties.news();
-        duties.again(VOTES.group());
+        duties.again(VOTES.groupUid());
 
         assertThat(duties.news().told()).containsExactly(VOTES);
     }
@@ -101,7 +101,7 @@ class AssignmentStoreTest {
             "{\"schema\":1,\"group\":\"3f0c\",\"name\":\"a/b\",\"key\":\"k\",\"epoch\":1,\"pods\":[],\"owners\":[],"
                     + "\"licence\":{\"epoch\":1}}"})
     void what_is_broken_spoils_no_other_group(String broken) throws IOException {
-        Files.writeString(dir.resolve("duties").resolve(RUNS.group()), broken);
+        Files.writeString(dir.resolve("duties").resolve(RUNS.groupUid()), broken);
 
         assertThat(duties.news()).isEqualTo(new AssignmentStore.News(List.of(VOTES), Set.of()));
     }

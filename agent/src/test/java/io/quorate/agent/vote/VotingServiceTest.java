@@ -92,7 +92,7 @@ class VotingServiceTest {
 
             runs.round();
 
-            Awaitility.await().until(() -> runs.holder(GROUP).orElseThrow().until().isPositive());
+            Awaitility.await().until(() -> runs.holder(GROUP).orElseThrow().expiresAt().isPositive());
             Awaitility.await().until(() -> one.vote(GROUP).isPresent() && other.vote(GROUP).isPresent());
         }
     }

@@ -40,7 +40,7 @@ public final class DeletedOwners {
     }
 
     /** The same where the group cannot run before: were all others online, it would still have no quorum. */
-    public static Optional<String> fatal(Situation s) {
+    public static Optional<String> remedyIfQuorumImpossible(Situation s) {
         if (!s.quorum().no()) {
             return Optional.empty();
         }

@@ -86,7 +86,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
     }
 
     private static long floor(GroupState state) {
-        var floor = Math.max(state.shownEpoch(), state.surroundings().testimony().epoch());
+        var floor = Math.max(state.shownEpoch(), state.surroundings().testimony().newerEpoch());
         for (var pod : state.pods()) {
             floor = Math.max(floor, pod.epoch().orElse(0));
         }
@@ -252,13 +252,13 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
     }
 
     private boolean halted(Instance instance, Optional<VotingConfig> licence) {
-        return licence.isPresent() && record.mandate().flatMap(VotingRecord::licence).equals(licence)
+        return licence.isPresent() && record.mandate().flatMap(VotingRecord::config).equals(licence)
                 && guarded(instance);
     }
 
     /** Whether its node must have halted an instance for good, as too few others will ever vote for it again. */
     public boolean halted(Instance instance) {
-        return halted(instance, state.surroundings().testimony().sealed());
+        return halted(instance, state.surroundings().testimony().sealedConfig());
     }
 
     /**
@@ -266,7 +266,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
      * to a second before the end, and is heard of a moment later. One that renews seldom may still be about to.
      */
     public boolean outlives(String node) {
-        var voteless = state.surroundings().testimony().voteless();
+        var voteless = state.surroundings().testimony().votesFreeFor();
         var since = voteless.isZero() ? state.downAfter() : voteless.minus(SLACK);
         // Of one that was never heard, or fell silent with most others, nobody knows.
         return node(node).filter(n -> n.standing(state.grace()).unseen() || n.heartbeat().renewedWithin(since)
@@ -275,7 +275,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
 
     /** Whether it is halted by now, and for good once its licence is sealed. */
     public boolean sealable(Instance instance) {
-        return halted(instance) || halted(instance, state.surroundings().testimony().free());
+        return halted(instance) || halted(instance, state.surroundings().testimony().sealableConfig());
     }
 
     /** Whether all that the group may have there is halted once that has lost its votes. */
@@ -297,7 +297,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
      */
     public boolean agentAloneIsLost(ObservedNode node) {
         return state.standing(node.name()) == NodeHealth.APART && node.heartbeat().renewedWithin(state.downAfter())
-                && state.surroundings().testimony().voteless().compareTo(state.downAfter().plus(AGENT_FOLLOWS)) >= 0
+                && state.surroundings().testimony().votesFreeFor().compareTo(state.downAfter().plus(AGENT_FOLLOWS)) >= 0
                 && node.record().filter(r -> r.recovery() == NodeRecord.Recovery.UP)
                         .filter(r -> !r.since().plus(AGENT_FOLLOWS).isAfter(state.now())).isPresent();
     }

@@ -154,14 +154,14 @@ public final class Succession {
     /** What starts there would wait for its agent. */
     private static Optional<Refusal> agentless(GroupState state, ObservedNode node) {
         var testimony = state.surroundings().testimony();
-        return testimony.awaited() && testimony.absent().containsKey(node.name())
+        return testimony.podHasAgentVolume() && testimony.unavailableAgents().containsKey(node.name())
                 ? Optional.of(Refusal.passing("Start on " + node.name(), "NoAgent", deaf(state, node)
                         .orElse("nothing is heard of its agent: see the pods of the DaemonSet quorate-agent")))
                 : Optional.empty();
     }
 
     private static Optional<String> deaf(GroupState state, ObservedNode node) {
-        return Optional.ofNullable(state.surroundings().testimony().absent().get(node.name()))
+        return Optional.ofNullable(state.surroundings().testimony().unavailableAgents().get(node.name()))
                 .filter(trouble -> !trouble.isEmpty()).map(trouble -> "its agent takes no orders: " + trouble);
     }
 

@@ -14,9 +14,9 @@ public final class Sealing {
 
     public static List<Step> steps(Situation s) {
         var doubtful = Lists.filter(s.record().unsettled(), i -> needed(s, i));
-        return doubtful.isEmpty() || s.state().surroundings().testimony().asked()
+        return doubtful.isEmpty() || s.state().surroundings().testimony().sealRequested()
                 ? List.of()
-                : List.of(new Step.AskSeal(s.state().surroundings().testimony().free().orElseThrow(),
+                : List.of(new Step.AskSeal(s.state().surroundings().testimony().sealableConfig().orElseThrow(),
                         Remedies.names(doubtful) + " has lost its votes"));
     }
 

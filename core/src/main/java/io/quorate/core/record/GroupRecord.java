@@ -159,7 +159,7 @@ public record GroupRecord(long epoch, List<String> owners, Optional<Claim> claim
 
     /** Whether votes of its nodes do not count any more, up to the next epoch. */
     public boolean withoutVotes() {
-        return mandate.filter(m -> m.epoch() == epoch && m.withdrawn()).isPresent();
+        return mandate.filter(m -> m.epoch() == epoch && m.isWithdrawn()).isPresent();
     }
 
     /** With the time at which the newest decision was carried out, if that was not known yet. */

@@ -8,10 +8,10 @@ import java.util.Set;
  * By whose votes pods of a group run under an epoch. It is written once their node's agent has said so: from then on they are known to
  * have been halted when its licence is sealed.
  *
- * @param licence empty if votes do not count any more, up to the next epoch: nodes may have been told so
+ * @param config empty if votes do not count any more, up to the next epoch: nodes may have been told so
  * @param pods by uid
  */
-public record VotingRecord(long epoch, Optional<VotingConfig> licence, Set<String> pods) {
+public record VotingRecord(long epoch, Optional<VotingConfig> config, Set<String> pods) {
 
     public VotingRecord {
         pods = Set.copyOf(pods);
@@ -22,7 +22,7 @@ public record VotingRecord(long epoch, Optional<VotingConfig> licence, Set<Strin
         return new VotingRecord(epoch, Optional.empty(), Set.of());
     }
 
-    public boolean withdrawn() { return licence.isEmpty(); }
+    public boolean isWithdrawn() { return config.isEmpty(); }
 
     /** Whether an instance is halted once its votes are gone. */
     public boolean guards(Instance instance) {

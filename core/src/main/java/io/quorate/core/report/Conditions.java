@@ -316,7 +316,7 @@ final class Conditions {
 
     /** Owners that do not exist any more bring no quorum back. */
     private String resumes() {
-        return DeletedOwners.fatal(s).isPresent()
+        return DeletedOwners.remedyIfQuorumImpossible(s).isPresent()
                 ? "; resumes once spec.nodes names enough nodes that exist"
                 : "; resumes by itself when quorum is back";
     }

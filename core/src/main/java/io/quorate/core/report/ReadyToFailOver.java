@@ -94,20 +94,20 @@ final class ReadyToFailOver {
                     ? ": then agents can prove it"
                     : ", if writes that arrive late do no harm to its shared volumes");
         }
-        if (!testimony.there()) {
-            return testimony.absent().isEmpty()
+        if (!testimony.allAgentsAvailable()) {
+            return testimony.unavailableAgents().isEmpty()
                     ? ""
-                    : "; or see to the agent on " + String.join(", ", new TreeSet<>(testimony.absent().keySet()))
+                    : "; or see to the agent on " + String.join(", ", new TreeSet<>(testimony.unavailableAgents().keySet()))
                             + ": kubectl get pods -A -o wide -l app.kubernetes.io/name=quorate,app.kubernetes.io/component=agent";
         }
         if (s.record().withoutVotes()) {
             return "; or open the UDP port agent.port between its nodes, whose agents do not get each other's votes,"
                     + " and see that these are of the same version";
         }
-        if (s.list().size() < VotingConfig.FEWEST) {
+        if (s.list().size() < VotingConfig.MIN_VOTERS) {
             return "; or list a third node: then agents can prove it";
         }
-        return testimony.awaited()
+        return testimony.podHasAgentVolume()
                 ? ""
                 : "; or delete its pod once: the next one has votes to lose, by which agents can prove it";
     }

@@ -204,7 +204,7 @@ final class StalledCondition {
     private static Optional<Refusal> gone(Situation s) {
         return s.declared().run() != Declaration.Run.ALWAYS || s.declared().deleting()
                 ? Optional.empty()
-                : DeletedOwners.fatal(s)
+                : DeletedOwners.remedyIfQuorumImpossible(s)
                         .flatMap(r -> refuse("OwnersGone", "the quorum does not come back by itself: " + r));
     }
 

@@ -14,7 +14,7 @@ final class FinishedJobs {
     private FinishedJobs() {}
 
     /** @param record with all that is proven stopped by now */
-    static GroupRecord noted(Situation s, GroupRecord record) {
+    static GroupRecord update(Situation s, GroupRecord record) {
         var next = record;
         for (var resource : s.declared().resources()) {
             var name = resource.name();

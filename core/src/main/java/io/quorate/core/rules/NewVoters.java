@@ -23,7 +23,7 @@ public final class NewVoters {
 
     /** Not while anything stops or starts: then there is a new epoch soon, or a pod that is not heard of yet. */
     private static boolean due(Situation s, String node) {
-        return s.state().surroundings().testimony().outdated() && s.online(node) && s.quorum().yes()
+        return s.state().surroundings().testimony().votersOutdated() && s.online(node) && s.quorum().yes()
                 && !OwnerChange.pending(s) && !Starting.replaced(s) && ClaimReview.underWay(s).isEmpty();
     }
 }

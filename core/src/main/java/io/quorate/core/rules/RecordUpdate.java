@@ -26,7 +26,7 @@ public final class RecordUpdate {
         var known = ready(s, counted);
         var voted = VotingRecordUpdates.next(s, known);
         var reviewed = ClaimReview.next(s.with(voted));
-        var next = FinishedJobs.noted(s, reviewed);
+        var next = FinishedJobs.update(s, reviewed);
         if (reviewed.equals(s.record())) {
             return finished(s, next);
         }
@@ -42,7 +42,7 @@ public final class RecordUpdate {
                 return write(next, Change.ApplicationFailed, failures(counted));
             }
             if (!voted.equals(known)) {
-                return List.of(VotingRecordUpdates.written(s, next));
+                return List.of(VotingRecordUpdates.writeStep(s, next));
             }
             return known.equals(counted)
                     ? write(next, Change.Rebooted,
@@ -58,11 +58,11 @@ public final class RecordUpdate {
         }
         var settled = Settlement.recorded(s);
         var voted = VotingRecordUpdates.next(s, settled);
-        var next = FinishedJobs.noted(s, voted);
+        var next = FinishedJobs.update(s, voted);
         return proven(s, settled, next)
                 .orElseGet(() -> voted.equals(settled)
                         ? finished(s, next)
-                        : List.of(VotingRecordUpdates.written(s, next)));
+                        : List.of(VotingRecordUpdates.writeStep(s, next)));
     }
 
     private static List<Step> finished(Situation s, GroupRecord next) {

@@ -100,13 +100,13 @@ public final class Stopping {
 
     private static boolean abandoned(Situation s, Instance instance, String node) {
         var testimony = s.state().surroundings().testimony();
-        return testimony.awaited() && testimony.absent().containsKey(node)
+        return testimony.podHasAgentVolume() && testimony.unavailableAgents().containsKey(node)
                 && instance.evidence().filter(e -> !e.time().plus(CLEANED_UP).isAfter(s.state().now())).isPresent();
     }
 
     /** Whether something that is proven stopped is still there: its node's agent may be found to be away. */
     public static boolean lingers(Situation s) {
-        return s.state().surroundings().testimony().awaited()
+        return s.state().surroundings().testimony().podHasAgentVolume()
                 && s.state().pods().stream().anyMatch(p -> p.deleted() && !p.forced()
                         && s.record().instance(p.uid()).filter(Instance::settled).isPresent());
     }

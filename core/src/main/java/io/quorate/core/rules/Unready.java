@@ -23,7 +23,7 @@ public final class Unready {
     }
 
     /** Whether the group leaves the node for it. */
-    static boolean over(Situation s, Instance instance) {
+    static boolean isPastDeadline(Situation s, Instance instance) {
         return s.record().rightful(instance)
                 && deadline(s, instance).filter(d -> !d.isAfter(s.state().now())).isPresent();
     }

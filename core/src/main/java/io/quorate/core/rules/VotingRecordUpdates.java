@@ -26,20 +26,20 @@ final class VotingRecordUpdates {
         }
         var before = record.mandate().filter(m -> m.epoch() == record.epoch());
         var claimed = record.claim().filter(c -> c.epoch() == record.epoch()).isPresent();
-        if (!claimed || before.filter(VotingRecord::withdrawn).isPresent()) {
+        if (!claimed || before.filter(VotingRecord::isWithdrawn).isPresent()) {
             return record;
         }
         if (testimony.withdrawal().isPresent()
-                || before.filter(m -> m.pods().stream().anyMatch(testimony.loose()::contains)).isPresent()) {
+                || before.filter(m -> m.pods().stream().anyMatch(testimony.unguardedPods()::contains)).isPresent()) {
             return record.under(VotingRecord.withdrawn(record.epoch()));
         }
-        return testimony.guards().filter(g -> g.epoch() == record.epoch()).map(g -> guarded(record, before
-                .filter(b -> b.licence().equals(g.licence())).map(VotingRecord::pods).orElse(Set.of()), g))
+        return testimony.guarded().filter(g -> g.epoch() == record.epoch()).map(g -> guarded(record, before
+                .filter(b -> b.config().equals(g.config())).map(VotingRecord::pods).orElse(Set.of()), g))
                 .orElse(record);
     }
 
-    static Step written(Situation s, GroupRecord next) {
-        return next.mandate().filter(VotingRecord::withdrawn).isPresent()
+    static Step writeStep(Situation s, GroupRecord next) {
+        return next.mandate().filter(VotingRecord::isWithdrawn).isPresent()
                 ? new Step.WriteRecord(next, Change.WithoutVotes, "it runs without votes of its nodes: "
                         + s.state().surroundings().testimony().withdrawal().map(VotingRecordUpdates::words)
                                 .orElse("the agent of its own does not halt it any more"))
@@ -49,7 +49,7 @@ final class VotingRecordUpdates {
     private static String words(AgentObservations.Withdrawal why) {
         return switch (why) {
             case LEAVING -> "agent.leaving is set";
-            case UNREACHED ->
+            case PEERS_UNREACHABLE ->
                 "their agents do not get each other's; open the UDP port agent.port between them, and see that they can write to /var/lib/quorate and are of the same version";
         };
     }
@@ -62,6 +62,6 @@ final class VotingRecordUpdates {
         pods.retainAll(here);
         return known.containsAll(pods)
                 ? record
-                : record.under(new VotingRecord(guards.epoch(), guards.licence(), pods));
+                : record.under(new VotingRecord(guards.epoch(), guards.config(), pods));
     }
 }

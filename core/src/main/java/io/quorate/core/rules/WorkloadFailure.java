@@ -81,7 +81,7 @@ public record WorkloadFailure(ReleaseReason reason, String resource, GroupRecord
     }
 
     private static Optional<WorkloadFailure> unready(Situation s) {
-        return Lists.find(s.record().unsettled(), i -> Unready.over(s, i)).map(
+        return Lists.find(s.record().unsettled(), i -> Unready.isPastDeadline(s, i)).map(
                 i -> unready(s, i, ReleaseReason.InstanceNotReady, "for longer than failover.notReadyFor"));
     }
 

@@ -9,14 +9,14 @@ public interface Agents {
     /** There are none. */
     Agents NONE = new Agents() {
         @Override
-        public AgentObservations testimony(String groupUid, GroupRecord record) { return AgentObservations.NONE; }
+        public AgentObservations observations(String groupUid, GroupRecord record) { return AgentObservations.NONE; }
 
         @Override
         public void seal(String groupUid, VotingConfig licence) {}
     };
 
     /** What those of a group say now. */
-    AgentObservations testimony(String groupUid, GroupRecord record);
+    AgentObservations observations(String groupUid, GroupRecord record);
 
     /** They are to promise that nobody runs the group by this licence any more. */
     void seal(String groupUid, VotingConfig licence);

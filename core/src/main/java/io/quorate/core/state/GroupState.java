@@ -66,7 +66,7 @@ public record GroupState(Instant now, Duration downAfter, Declaration declared, 
     public NodeHealth standing(String node) {
         var alone = nodes.get(node).standing(grace());
         return (alone.heard() || alone.unseen()) && !declared.failover().patient()
-                && surroundings.testimony().apart().contains(node)
+                && surroundings.testimony().isolatedNodes().contains(node)
                         ? NodeHealth.APART
                         : alone;
     }

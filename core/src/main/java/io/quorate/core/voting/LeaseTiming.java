@@ -10,14 +10,14 @@ import java.time.Duration;
  */
 public record LeaseTiming(Duration hold, Duration lock) {
 
-    private static final Duration SHORTEST = Duration.ofSeconds(3);
-    private static final Duration LONGEST = Duration.ofSeconds(30);
+    private static final Duration MIN_HOLD = Duration.ofSeconds(3);
+    private static final Duration MAX_HOLD = Duration.ofSeconds(30);
     /** Enough for two clocks that differ by 3 %, and for a second without the processor. */
     private static final Duration MARGIN = Duration.ofSeconds(2);
     /** Who keeps a vote for longer has promised it for good. */
-    static final Duration LONGEST_LOCK = LONGEST.plus(MARGIN);
+    static final Duration MAX_LOCK = MAX_HOLD.plus(MARGIN);
     /** So long what runs for good may go on once its node asks for votes on a later epoch: the others keep theirs a little longer. */
-    public static final Duration AFTERWARDS = LONGEST.minusSeconds(1);
+    public static final Duration PERMANENT_LEASE_GRACE = MAX_HOLD.minusSeconds(1);
 
     public LeaseTiming {
         if (lock.compareTo(hold) < 0) {
@@ -27,9 +27,9 @@ public record LeaseTiming(Duration hold, Duration lock) {
 
     /** @throws IllegalArgumentException if votes would run out between two rounds, or clocks could differ by too much */
     public static LeaseTiming of(Duration hold) {
-        if (hold.compareTo(SHORTEST) < 0 || hold.compareTo(LONGEST) > 0) {
+        if (hold.compareTo(MIN_HOLD) < 0 || hold.compareTo(MAX_HOLD) > 0) {
             throw new IllegalArgumentException("agent.hold is " + hold.toMillis() + "ms; must be from "
-                    + SHORTEST.toSeconds() + "s to " + LONGEST.toSeconds() + "s");
+                    + MIN_HOLD.toSeconds() + "s to " + MAX_HOLD.toSeconds() + "s");
         }
         return new LeaseTiming(hold, hold.plus(MARGIN));
     }

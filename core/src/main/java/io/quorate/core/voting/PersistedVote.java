@@ -8,12 +8,12 @@ import java.util.Optional;
  *
  * @param holder who may run the group under this epoch; nobody if empty: the epoch is sealed
  * @param lock for how long a grant of it is kept
- * @param longer for how long the same node may live by what it was granted before; zero once that has run out
+ * @param inheritedLock for how long the same node may live by what it was granted before; zero once that has run out
  */
-public record PersistedVote(long epoch, Optional<Member> holder, Duration lock, Duration longer) {
+public record PersistedVote(long epoch, Optional<Member> holder, Duration lock, Duration inheritedLock) {
 
     /** Longer than any machine runs: so long votes count that never run out. */
-    public static final Duration ALWAYS = Duration.ofDays(100_000);
+    public static final Duration NO_EXPIRY = Duration.ofDays(100_000);
 
     /** Of a voter that was never asked. */
     public static final PersistedVote NONE = new PersistedVote(0, Optional.empty(), Duration.ZERO);
@@ -23,16 +23,16 @@ public record PersistedVote(long epoch, Optional<Member> holder, Duration lock, 
     }
 
     /** So long it binds a voter that starts anew, and can't tell when it gave it. */
-    Duration longest() {
-        return lock.compareTo(longer) > 0 ? lock : longer;
+    Duration lockAfterRestart() {
+        return lock.compareTo(inheritedLock) > 0 ? lock : inheritedLock;
     }
 
     /** Whether it never runs out. */
-    boolean forGood() {
-        return lock.compareTo(ALWAYS) >= 0;
+    boolean isPermanent() {
+        return lock.compareTo(NO_EXPIRY) >= 0;
     }
 
-    boolean names(Member member) {
+    boolean isGrantedTo(Member member) {
         return holder.filter(member::equals).isPresent();
     }
 }

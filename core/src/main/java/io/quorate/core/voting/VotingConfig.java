@@ -10,28 +10,28 @@ import java.util.List;
  *
  * @param voters nobody else's vote counts
  */
-public record VotingConfig(long epoch, List<Member> voters, LeaseTiming terms) {
+public record VotingConfig(long epoch, List<Member> voters, LeaseTiming timing) {
 
     /** Two voters can't tell which of them is cut off. */
-    public static final int FEWEST = 3;
+    public static final int MIN_VOTERS = 3;
     private static final Comparator<Member> ORDER = Comparator.comparing(Member::node)
             .thenComparingLong(Member::number);
 
     public VotingConfig {
         // In whatever order they are told, it is the same licence.
         voters = voters.stream().sorted(ORDER).toList();
-        if (voters.stream().distinct().count() < Math.max(FEWEST, voters.size())) {
-            throw new IllegalArgumentException("needs " + FEWEST + " voters, each once, has " + voters);
+        if (voters.stream().distinct().count() < Math.max(MIN_VOTERS, voters.size())) {
+            throw new IllegalArgumentException("needs " + MIN_VOTERS + " voters, each once, has " + voters);
         }
     }
 
     /** As many may run the group: a majority. */
-    public boolean grants(Collection<Member> votes) {
+    public boolean isMajority(Collection<Member> votes) {
         return count(votes) >= majority();
     }
 
     /** As many make sure that nobody runs it under this epoch, or ever will: they share a voter with each majority. */
-    public boolean seals(Collection<Member> votes) {
+    public boolean isSealQuorum(Collection<Member> votes) {
         return count(votes) > voters.size() - majority();
     }
 

@@ -40,7 +40,7 @@ class FinishedJobsTest {
                 record: {epoch: 1, claim: held n1, workloads: {main: Job db}, finished: %s}
                 """.formatted(workload, before)));
 
-        assertThat(FinishedJobs.noted(s, s.record()).finished().get("main")).isEqualTo(finished);
+        assertThat(FinishedJobs.update(s, s.record()).finished().get("main")).isEqualTo(finished);
     }
 
     @Test

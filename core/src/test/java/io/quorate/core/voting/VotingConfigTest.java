@@ -20,8 +20,8 @@ class VotingConfigTest {
     void any_that_grant_and_any_that_seal_have_a_voter_in_common(int all) {
         var voters = voters(all);
         var licence = licence(voters);
-        var grant = fewest(n -> licence.grants(voters.subList(0, n)));
-        var seal = fewest(n -> licence.seals(voters.subList(0, n)));
+        var grant = fewest(n -> licence.isMajority(voters.subList(0, n)));
+        var seal = fewest(n -> licence.isSealQuorum(voters.subList(0, n)));
 
         assertThat(grant + seal).isEqualTo(all + 1);
         assertThat(grant).isGreaterThan(all / 2);
@@ -35,7 +35,7 @@ class VotingConfigTest {
     void nobody_else_has_a_vote_and_nobody_has_two() {
         var licence = licence(voters(3));
 
-        assertThat(licence.grants(List.of(member(1), member(1), new Member("n2", 7), member(4)))).isFalse();
+        assertThat(licence.isMajority(List.of(member(1), member(1), new Member("n2", 7), member(4)))).isFalse();
     }
 
     @Test

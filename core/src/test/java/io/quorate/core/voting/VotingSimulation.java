@@ -73,7 +73,7 @@ final class VotingSimulation {
             var node = new Node(member);
             node.rate = random.nextDouble(0.99, 1.01);
             node.booted = -random.nextLong(1_000_000_000);
-            node.seat = VotingParticipant.started(VoterState.NONE, clock(node));
+            node.seat = VotingParticipant.restore(VoterState.NONE, clock(node));
             nodes.add(node);
             later(random.nextLong(SECOND), () -> beat(node));
         }
@@ -113,7 +113,7 @@ final class VotingSimulation {
                     + running.stream().map(n -> n.member + " up to " + n.left + " or under " + n.seat.holder())
                             .toList());
         }
-        running.stream().filter(n -> epoch(n) <= sealing && licence(sealing).seals(sealed)).findFirst()
+        running.stream().filter(n -> epoch(n) <= sealing && licence(sealing).isSealQuorum(sealed)).findFirst()
                 .ifPresent(n -> wrong.add(now + ": " + n.member + " up to " + n.left + " at " + clock(n)
                         + " runs under " + epoch(n) + ", which is sealed"));
     }
@@ -124,12 +124,12 @@ final class VotingSimulation {
 
     /** Whatever it is told: what runs keeps its last permit up to its end. */
     private static Duration until(Node node) {
-        return node.seat.holder().map(LeaseHolder::until).filter(Duration::isPositive).map(t -> t.plus(TO_STOP))
+        return node.seat.holder().map(LeaseHolder::expiresAt).filter(Duration::isPositive).map(t -> t.plus(TO_STOP))
                 .filter(t -> t.compareTo(node.left) > 0).orElse(node.left);
     }
 
     private static long epoch(Node node) {
-        return node.seat.holder().map(h -> h.licence().epoch()).orElse(0L);
+        return node.seat.holder().map(h -> h.config().epoch()).orElse(0L);
     }
 
     private VotingConfig licence(long epoch) { return new VotingConfig(epoch, voters, terms); }
@@ -150,15 +150,15 @@ final class VotingSimulation {
     /** A holder asks each second. Who has started since does not know the question any more. */
     private void beat(Node node) {
         var asked = questions++;
-        node.seat = node.seat.asks(asked, clock(node));
-        node.seat.question(node.member, clock(node)).ifPresent(q -> nodes.forEach(v -> send(node, v, () -> {
-            var answer = v.seat.answer(q, clock(v), Map.of());
-            v.seat = v.seat.votes(answer.next());
+        node.seat = node.seat.recordRequest(asked, clock(node));
+        node.seat.nextRequest(node.member, clock(node)).ifPresent(q -> nodes.forEach(v -> send(node, v, () -> {
+            var answer = v.seat.respond(q, clock(v), Map.of());
+            v.seat = v.seat.withVoter(answer.next());
             var speaks = v.member;
-            send(v, node, () -> node.seat = node.seat.answered(asked, speaks, answer.yes(), answer.next().highest()));
+            send(v, node, () -> node.seat = node.seat.recordResponse(asked, speaks, answer.granted(), answer.next().highestEpoch()));
         })));
-        if (node.seat.forGood()) {
-            node.left = PersistedVote.ALWAYS;
+        if (node.seat.hasPermanentLease()) {
+            node.left = PersistedVote.NO_EXPIRY;
         }
         later(SECOND, () -> beat(node));
     }
@@ -192,7 +192,7 @@ final class VotingSimulation {
             case 9 -> terms = terms();
             case 10 -> {
                 if (ending) {
-                    node.seat = node.seat.ends(questions++);
+                    node.seat = node.seat.requestPermanentVotes(questions++);
                 }
             }
             default -> seal();
@@ -203,14 +203,14 @@ final class VotingSimulation {
     private void tell(Node node, long epoch) {
         highest = Math.max(highest, epoch);
         if (epoch > epoch(node)) {
-            var most = clock(node).plus(LeaseTiming.AFTERWARDS).plus(TO_STOP);
+            var most = clock(node).plus(LeaseTiming.PERMANENT_LEASE_GRACE).plus(TO_STOP);
             node.left = until(node).compareTo(most) < 0 ? until(node) : most;
         }
-        node.seat = node.seat.told(licence(epoch));
+        node.seat = node.seat.withConfig(licence(epoch));
     }
 
     private void startAnew(Node node) {
-        node.seat = new VotingParticipant(Voter.started(node.seat.voter().word(), clock(node)), node.seat.holder(), 0,
+        node.seat = new VotingParticipant(Voter.restore(node.seat.voter().vote(), clock(node)), node.seat.holder(), 0,
                 OptionalLong.empty(), Set.of());
     }
 
@@ -218,15 +218,15 @@ final class VotingSimulation {
     private void boot(Node node) {
         node.booted = now;
         node.left = Duration.ZERO;
-        node.seat = VotingParticipant.started(node.seat.promises(), clock(node));
+        node.seat = VotingParticipant.restore(node.seat.persistentState(), clock(node));
     }
 
     private void end(Node node) {
         node.left = Duration.ZERO;
-        node.seat = node.seat.ended(epoch(node));
+        node.seat = node.seat.release(epoch(node));
         var member = node.member;
         var ended = epoch(node);
-        nodes.forEach(v -> send(node, v, () -> v.seat = v.seat.votes(v.seat.voter().over(member, ended))));
+        nodes.forEach(v -> send(node, v, () -> v.seat = v.seat.withVoter(v.seat.voter().release(member, ended))));
     }
 
     /** Or another machine takes its name. One vote less is what the others can do without. */
@@ -234,7 +234,7 @@ final class VotingSimulation {
         if (lost == 0) {
             lost++;
             node.member = new Member(node.member.node(), random.nextLong());
-            node.seat = VotingParticipant.started(VoterState.NONE, clock(node));
+            node.seat = VotingParticipant.restore(VoterState.NONE, clock(node));
             node.left = Duration.ZERO;
         }
     }
@@ -248,7 +248,7 @@ final class VotingSimulation {
         var epoch = sealing;
         nodes.forEach(v -> later(random.nextLong(SECOND), () -> {
             v.seat = v.seat.seal(epoch, clock(v));
-            if (v.seat.sealed() >= epoch && sealing == epoch) {
+            if (v.seat.sealedEpoch() >= epoch && sealing == epoch) {
                 sealed.add(v.member);
             }
         }));

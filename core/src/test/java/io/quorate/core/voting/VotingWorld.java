@@ -38,15 +38,15 @@ record VotingWorld(List<Node> nodes, List<Boolean> sealed, int starts, Optional<
     record Node(Voter voter, Optional<LeaseHolder> holder, Map<Member, Duration> way) {
 
         private boolean runs() {
-            return holder.filter(h -> NOW.compareTo(h.until()) < 0).isPresent();
+            return holder.filter(h -> NOW.compareTo(h.expiresAt()) < 0).isPresent();
         }
 
         private long told() {
-            return holder.map(h -> h.licence().epoch()).orElse(0L);
+            return holder.map(h -> h.config().epoch()).orElse(0L);
         }
 
         private boolean over() {
-            return holder.filter(LeaseHolder::over).isPresent();
+            return holder.filter(LeaseHolder::released).isPresent();
         }
     }
 
@@ -95,7 +95,7 @@ record VotingWorld(List<Node> nodes, List<Boolean> sealed, int starts, Optional<
         }
         var seals = IntStream.range(0, MEMBERS.size()).filter(sealed::get).mapToObj(MEMBERS::get).toList();
         return running.stream()
-                .filter(n -> n.told() == 1 && licence(1, LeaseTiming.of(Duration.ofSeconds(3))).seals(seals))
+                .filter(n -> n.told() == 1 && licence(1, LeaseTiming.of(Duration.ofSeconds(3))).isSealQuorum(seals))
                 .findFirst().map(_ -> "a node runs the group under a sealed epoch");
     }
 
@@ -129,12 +129,12 @@ record VotingWorld(List<Node> nodes, List<Boolean> sealed, int starts, Optional<
     /** The question may have been under way for as long as its answer still counts. */
     private void asks(int n, int v, LeaseTiming terms, Consumer<VotingWorld> found) {
         var node = nodes.get(n);
-        if (node.holder().filter(h -> !h.over()).isEmpty()) {
+        if (node.holder().filter(h -> !h.released()).isEmpty()) {
             return;
         }
-        var answer = nodes.get(v).voter().answer(new VoteRequest(MEMBERS.get(n), node.told(), terms.lock(), true), NOW,
+        var answer = nodes.get(v).voter().respond(new VoteRequest(MEMBERS.get(n), node.told(), terms.lock(), true), NOW,
                 Map.of());
-        if (answer.yes()) {
+        if (answer.granted()) {
             for (var asked = NOW; asked.plus(terms.hold()).compareTo(NOW) > 0; asked = asked.minus(TICK)) {
                 var way = new HashMap<>(node.way());
                 way.merge(MEMBERS.get(v), asked, (a, b) -> a.compareTo(b) > 0 ? a : b);
@@ -151,14 +151,14 @@ record VotingWorld(List<Node> nodes, List<Boolean> sealed, int starts, Optional<
             var way = new HashMap<>(node.way());
             way.remove(MEMBERS.get(v));
             found.accept(with(n,
-                    node.holder().map(h -> h.asks(v, asked).answered(v, MEMBERS.get(v), true, h.licence().epoch())),
+                    node.holder().map(h -> h.recordRequest(v, asked).recordResponse(v, MEMBERS.get(v), true, h.config().epoch())),
                     way).after("n%1$d hears so from n%2$d", n, v));
         }
     }
 
     private void seals(int v, Consumer<VotingWorld> found) {
         var answer = nodes.get(v).voter().seal(1, NOW);
-        if (answer.yes()) {
+        if (answer.granted()) {
             var next = new ArrayList<>(sealed);
             next.set(v, true);
             found.accept(new VotingWorld(with(v, answer.next()).nodes(), List.copyOf(next), starts, story)
@@ -170,14 +170,14 @@ record VotingWorld(List<Node> nodes, List<Boolean> sealed, int starts, Optional<
     private void isReleased(int v, Consumer<VotingWorld> found) {
         for (int n = 0; n < MEMBERS.size(); n++) {
             var over = nodes.get(n).told() - (nodes.get(n).over() ? 0 : 1);
-            found.accept(with(v, nodes.get(v).voter().over(MEMBERS.get(n), over))
+            found.accept(with(v, nodes.get(v).voter().release(MEMBERS.get(n), over))
                     .after("n%2$d hears that n%1$d is over", n, v));
         }
     }
 
     private void starts(int v, Consumer<VotingWorld> found) {
         if (starts < STARTS) {
-            found.accept(new VotingWorld(with(v, Voter.started(nodes.get(v).voter().word(), NOW)).nodes(),
+            found.accept(new VotingWorld(with(v, Voter.restore(nodes.get(v).voter().vote(), NOW)).nodes(),
                     sealed, starts + 1, story).after("the agent of n%d starts anew", v, v));
         }
     }
@@ -185,7 +185,7 @@ record VotingWorld(List<Node> nodes, List<Boolean> sealed, int starts, Optional<
     private void isTold(int n, LeaseTiming terms, Consumer<VotingWorld> found) {
         for (long epoch = 1; epoch <= EPOCHS; epoch++) {
             var licence = licence(epoch, terms);
-            var holder = nodes.get(n).holder().map(h -> h.told(licence)).orElse(LeaseHolder.of(licence));
+            var holder = nodes.get(n).holder().map(h -> h.withConfig(licence)).orElse(LeaseHolder.of(licence));
             if (!nodes.get(n).holder().equals(Optional.of(holder))) {
                 found.accept(with(n, Optional.of(holder), Map.of())
                         .after("n%d is told to run it under epoch " + epoch, n, n));
@@ -196,7 +196,7 @@ record VotingWorld(List<Node> nodes, List<Boolean> sealed, int starts, Optional<
     private void ends(int n, Consumer<VotingWorld> found) {
         if (nodes.get(n).holder().isPresent()) {
             found.accept(
-                    with(n, nodes.get(n).holder().map(LeaseHolder::ended), Map.of()).after("n%d has ended it", n, n));
+                    with(n, nodes.get(n).holder().map(LeaseHolder::release), Map.of()).after("n%d has ended it", n, n));
         }
     }
 
@@ -206,8 +206,8 @@ record VotingWorld(List<Node> nodes, List<Boolean> sealed, int starts, Optional<
     }
 
     private static Node older(Node node) {
-        return new Node(until(node.voter(), node.voter().until().minus(TICK)),
-                node.holder().map(h -> counted(h, older(h.granted()))), older(node.way()));
+        return new Node(until(node.voter(), node.voter().lockedUntil().minus(TICK)),
+                node.holder().map(h -> counted(h, older(h.grants()))), older(node.way()));
     }
 
     private static Map<Member, Duration> older(Map<Member, Duration> times) {
@@ -219,20 +219,20 @@ record VotingWorld(List<Node> nodes, List<Boolean> sealed, int starts, Optional<
     /** Without what makes no difference any more. */
     private static LeaseHolder counted(LeaseHolder holder, Map<Member, Duration> votes) {
         var counted = new HashMap<>(votes);
-        counted.values().removeIf(t -> t.plus(holder.licence().terms().hold()).compareTo(NOW) <= 0);
-        return new LeaseHolder(holder.licence(), holder.over(), Map.of(), counted, Map.of());
+        counted.values().removeIf(t -> t.plus(holder.config().timing().hold()).compareTo(NOW) <= 0);
+        return new LeaseHolder(holder.config(), holder.released(), Map.of(), counted, Map.of());
     }
 
     private static Voter until(Voter voter, Duration until) {
-        return new Voter(voter.word(), until.compareTo(NOW) < 0 ? NOW : until, 0, NOW);
+        return new Voter(voter.vote(), until.compareTo(NOW) < 0 ? NOW : until, 0, NOW);
     }
 
     private VotingWorld with(int v, Voter voter) {
-        return with(v, new Node(until(voter, voter.until()), nodes.get(v).holder(), nodes.get(v).way()));
+        return with(v, new Node(until(voter, voter.lockedUntil()), nodes.get(v).holder(), nodes.get(v).way()));
     }
 
     private VotingWorld with(int n, Optional<LeaseHolder> holder, Map<Member, Duration> way) {
-        return with(n, new Node(nodes.get(n).voter(), holder.map(h -> counted(h, h.granted())), way));
+        return with(n, new Node(nodes.get(n).voter(), holder.map(h -> counted(h, h.grants())), way));
     }
 
     private VotingWorld with(int n, Node node) {
@@ -254,12 +254,12 @@ record VotingWorld(List<Node> nodes, List<Boolean> sealed, int starts, Optional<
         var votes = new int[size][size];
         for (int n = 0; n < size; n++) {
             var node = nodes.get(n);
-            var word = node.voter().word();
+            var word = node.voter().vote();
             who[n] = word.holder().map(MEMBERS::indexOf).orElse(size);
-            own[n] = (int) (((word.epoch() * ticks + node.voter().until().toSeconds() - NOW.toSeconds()) * (EPOCHS + 1)
+            own[n] = (int) (((word.epoch() * ticks + node.voter().lockedUntil().toSeconds() - NOW.toSeconds()) * (EPOCHS + 1)
                     + node.told()) * 2 + (node.over() ? 1 : 0)) * 2 + (sealed.get(n) ? 1 : 0);
             for (int v = 0; v < size; v++) {
-                votes[n][v] = left(node.holder().map(LeaseHolder::granted).orElse(Map.of()), v, terms) * ticks
+                votes[n][v] = left(node.holder().map(LeaseHolder::grants).orElse(Map.of()), v, terms) * ticks
                         + left(node.way(), v, terms);
             }
         }

@@ -167,10 +167,10 @@ public final class ThreeRealNodes implements DemoStory {
                 .flatMap(m -> Optional.ofNullable(m.getMetadata().getAnnotations()).stream())
                 .flatMap(a -> Optional.ofNullable(a.get(VotingRecordFormat.ANNOTATION)).stream()).findFirst()
                 .orElseThrow();
-        var licence = VotingRecordFormat.read(record).licence().orElseThrow();
+        var licence = VotingRecordFormat.read(record).config().orElseThrow();
         timeline.tells("as its record says, %s vote, and a vote counts for %d s".formatted(
                 licence.voters().stream().map(Member::node).collect(Collectors.joining(", ")),
-                licence.terms().hold().toSeconds()));
+                licence.timing().hold().toSeconds()));
     }
 
     private void movesTo(String from, String to) {

@@ -63,7 +63,7 @@ class NineNodesTest {
             var state = Given.of("group: {name: %1$s, uid: %1$s, nodes: [%2$s]}%nrecord: {epoch: 1, claim: held n%3$s}"
                     .formatted(name, nodes.stream().map(n -> "n" + n).collect(Collectors.joining(", ")),
                             nodes.getFirst()));
-            operator.book().seen(state.declared(), ((Recorded.Present) state.recorded()).record());
+            operator.book().updateGroup(state.declared(), ((Recorded.Present) state.recorded()).record());
         });
 
         for (var node : FIGURE.entrySet()) {
@@ -85,7 +85,7 @@ class NineNodesTest {
     private static void keeps(Path disk, Operator operator, int node) throws IOException, InterruptedException {
         try (var agent = new VotingService(VoterStateStore.open(disk, "n" + node), BootClock::uptime, HERE)) {
             var duties = new AssignmentStore(disk.resolve("duties"));
-            for (var duty : AgentSyncHandler.tell(operator, "n" + node, report(node), HERE, Duration.ZERO).duties()) {
+            for (var duty : AgentSyncHandler.tell(operator, "n" + node, report(node), HERE, Duration.ZERO).assignments()) {
                 duties.put(duty);
                 agent.told(duty);
             }
