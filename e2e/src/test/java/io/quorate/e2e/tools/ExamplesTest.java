@@ -183,6 +183,8 @@ class ExamplesTest {
 
     private static void apply(Scene scene, String file) throws IOException {
         var text = Files.readString(EXAMPLES.resolve(file));
+        // The quick start names the workers of a kind cluster.
+        text = text.replace("[kind-worker, kind-worker2, kind-worker3]", "[worker-1, worker-2, worker-3]");
         for (int i = 1; i <= 3; i++) {
             text = text.replaceAll("(?<!-)worker-" + i, scene.node(i).name());
         }
