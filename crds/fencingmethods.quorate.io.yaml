@@ -47,52 +47,56 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: How some nodes can be fenced.
+        description: A FencingMethod describes how Quorate can power off or reboot
+          a set of nodes.
         properties:
           apiVersion:
-            description: quorate.io/v1alpha1
+            description: 'The API version of this object: quorate.io/v1alpha1.'
             type: string
           kind:
-            description: FencingMethod
+            description: 'The kind of this object: FencingMethod.'
             type: string
           metadata:
             type: object
           spec:
-            description: For which nodes, in which order, how often and for how long.
+            description: The nodes that the method applies to, how it fences them,
+              and its order, attempts and timeout.
             properties:
               attempts:
                 default: 1
-                description: How often it is tried before the next method.
+                description: How many times this method is tried before the next method.
                 maximum: 10
                 minimum: 1
                 type: integer
               job:
-                description: With type Job.
+                description: The Job that fences the node. Required with the type
+                  Job.
                 properties:
                   podTemplate:
-                    description: PodTemplate in the operator's namespace. Its containers
-                      get QUORATE_NODE, QUORATE_BOOT_ID, QUORATE_NODE_ADDRESS and
-                      QUORATE_PROVIDER_ID; exit code 0 must mean that the node is
-                      off, or has been.
+                    description: The name of a PodTemplate in the operator's namespace.
+                      Its containers get the environment variables QUORATE_NODE, QUORATE_BOOT_ID,
+                      QUORATE_NODE_ADDRESS and QUORATE_PROVIDER_ID. Exit code 0 must
+                      mean that the node is powered off, or was powered off and restarted.
                     maxLength: 253
                     type: string
                     x-kubernetes-validations:
-                    - message: 'the name of a PodTemplate in the operator''s namespace,
-                        such as fence-ipmi: lower case letters, digits, ''-'' and
-                        ''.'''
+                    - message: must be the name of a PodTemplate in the operator's
+                        namespace, such as fence-ipmi, and contain only lowercase
+                        letters, digits, '-' and '.'
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                 required:
                 - podTemplate
                 type: object
               nodeSelector:
-                description: 'Labels of the nodes that it can fence; absent: all nodes.'
+                description: Selects the nodes that this method can fence. If unset,
+                  it applies to all nodes.
                 properties:
                   matchExpressions:
-                    description: Further requirements; the node fulfils all of them.
+                    description: Label requirements. The node must meet all of them.
                     items:
                       properties:
                         key:
-                          description: Key of the label.
+                          description: The key of the label.
                           maxLength: 317
                           minLength: 1
                           type: string
@@ -107,7 +111,7 @@ spec:
                           minLength: 1
                           type: string
                         values:
-                          description: 'With In and NotIn: the values meant.'
+                          description: The label values. Required with In and NotIn.
                           items:
                             maxLength: 63
                             minLength: 0
@@ -120,8 +124,9 @@ spec:
                       - operator
                       type: object
                       x-kubernetes-validations:
-                      - message: 'spec.nodeSelector.matchExpressions[].values: needed
-                          with In and NotIn, and with no other operator'
+                      - message: 'spec.nodeSelector.matchExpressions[].values: is
+                          required with In and NotIn, and not allowed with any other
+                          operator'
                         rule: (self.operator in ['In', 'NotIn']) == (has(self.values)
                           && self.values.size() > 0)
                     maxItems: 16
@@ -132,61 +137,64 @@ spec:
                       maxLength: 63
                       minLength: 0
                       type: string
-                    description: Labels that the node has, with these values.
+                    description: Labels that the node must have, with these values.
                     maxProperties: 64
                     type: object
                 type: object
               order:
                 default: 100
-                description: Methods are tried from the lowest order on; equal ones
-                  by name.
+                description: Methods are tried in ascending order. Methods with the
+                  same order are tried by name.
                 maximum: 1000
                 minimum: 0
                 type: integer
               outOfService:
                 default: Never
-                description: 'AfterFence: once it has fenced a node, the node gets
-                  the taint node.kubernetes.io/out-of-service=quorate:NoExecute, so
-                  that its volumes detach at once and not after six minutes. It goes
-                  when the node has booted and neither deleted pods nor attached volumes
-                  of it are left. The chart has to allow it: fencing.outOfService.'
+                description: 'AfterFence: after this method has fenced a node, Quorate
+                  sets the taint node.kubernetes.io/out-of-service=quorate:NoExecute,
+                  so that the node''s volumes detach immediately instead of after
+                  six minutes. Quorate removes the taint when the node has rebooted
+                  and none of its deleted pods and attached volumes remain. Requires
+                  the chart value fencing.outOfService. Never: Quorate does not set
+                  the taint.'
                 enum:
                 - AfterFence
                 - Never
                 type: string
               remediationTemplate:
-                description: With type RemediationTemplate.
+                description: The template of the remediation object that fences the
+                  node. Required with the type RemediationTemplate.
                 properties:
                   apiVersion:
-                    description: e.g. fence-agents-remediation.medik8s.io/v1alpha1
+                    description: The API version of the template, for example fence-agents-remediation.medik8s.io/v1alpha1.
                     maxLength: 253
                     type: string
                     x-kubernetes-validations:
-                    - message: the apiVersion of that kind, such as v1 or apps/v1
+                    - message: must be an API version, such as v1 or apps/v1
                       rule: self.matches(r'^([a-z0-9]([-.a-z0-9]*[a-z0-9])?/)?v[0-9][a-z0-9]*$')
                   kind:
-                    description: e.g. FenceAgentsRemediationTemplate
+                    description: The kind of the template, for example FenceAgentsRemediationTemplate.
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
-                    - message: a kind of templates, such as SelfNodeRemediationTemplate
+                    - message: must be a kind that ends in Template, such as SelfNodeRemediationTemplate
                       rule: self.matches(r'^[A-Z][A-Za-z0-9]*Template$')
                   name:
-                    description: Name of the template.
+                    description: The name of the template.
                     maxLength: 253
                     type: string
                     x-kubernetes-validations:
-                    - message: 'the name of the template: lower case letters, digits,
-                        ''-'' and ''.'''
+                    - message: must be the name of the template, and contain only
+                        lowercase letters, digits, '-' and '.'
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                   namespace:
-                    description: Namespace of the template; remediation objects are
-                      made there, too.
+                    description: The namespace of the template. Remediation objects
+                      are created in the same namespace.
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
-                    - message: 'the template''s namespace: lower case letters, digits
-                        and ''-'''
+                    - message: must be the template's namespace, and contain only
+                        lowercase letters, digits and '-'
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                 required:
                 - apiVersion
@@ -195,18 +203,20 @@ spec:
                 - namespace
                 type: object
               timeout:
-                description: 'How long one attempt may take: 5s to 1h, e.g. 2m. Absent:
-                  7m with type RemediationTemplate, otherwise 2m.'
+                description: 'How long one attempt may take: 5s to 1h, for example
+                  2m. Defaults to 7m for the type RemediationTemplate, and to 2m otherwise.'
                 maxLength: 16
                 type: string
                 x-kubernetes-validations:
-                - message: 'spec.timeout: from 5s to 1h, such as 20s or 1m30s'
+                - message: 'spec.timeout: must be a duration from 5s to 1h, such as
+                    20s or 1m30s'
                   rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') && duration(self)
                     >= duration('5s') && duration(self) <= duration('1h')
               type:
-                description: 'Job: a Job in the operator''s namespace; RemediationTemplate:
-                  an operator of medik8s; Person: nothing is done but waiting for
-                  kubectl quorate confirm-stopped.'
+                description: 'Job: Quorate runs a Job in the operator''s namespace.
+                  RemediationTemplate: Quorate creates a remediation object for another
+                  operator, such as those of medik8s. Person: Quorate waits for an
+                  administrator to run kubectl quorate confirm-stopped.'
                 enum:
                 - Job
                 - Person
@@ -216,10 +226,11 @@ spec:
             - type
             type: object
             x-kubernetes-validations:
-            - message: 'spec.job: needed with type Job, and with no other type'
+            - message: 'spec.job: is required with type Job, and not allowed with
+                any other type'
               rule: (self.type == 'Job') == has(self.job)
-            - message: 'spec.remediationTemplate: needed with type RemediationTemplate,
-                and with no other type'
+            - message: 'spec.remediationTemplate: is required with type RemediationTemplate,
+                and not allowed with any other type'
               rule: (self.type == 'RemediationTemplate') == has(self.remediationTemplate)
           status:
             default:
@@ -227,35 +238,38 @@ spec:
               - type: Ready
                 status: Unknown
                 reason: Pending
-                message: no operator has looked at it yet; if that lasts, see whether
-                  Quorate's operator runs, and whether it watches this namespace
+                message: No operator has reconciled this object yet. If this persists,
+                  check that the Quorate operator is running and that it watches this
+                  namespace.
                 lastTransitionTime: "1970-01-01T00:00:00Z"
-            description: Written by the operator alone.
+            description: The observed state. Only the operator writes it.
             properties:
               conditions:
-                description: 'Ready: False says what keeps it from fencing a node,
-                  and what would help.'
+                description: The condition Ready reports whether the method can be
+                  used. If it is False, its message gives the cause and the remedy.
                 items:
                   properties:
                     lastTransitionTime:
-                      description: When its status changed last.
+                      description: The time at which the status last changed.
                       type: string
                     message:
-                      description: Why, and what would help, for people.
+                      description: A human-readable explanation, with a remedy if
+                        there is one.
                       type: string
                     observedGeneration:
-                      description: Generation of the spec that it speaks of.
+                      description: The generation of the spec on which the condition
+                        is based.
                       maximum: 999999999999999
                       minimum: 0
                       type: integer
                     reason:
-                      description: Why, in one word, for tools.
+                      description: The machine-readable reason for the status.
                       type: string
                     status:
-                      description: True, False or Unknown.
+                      description: 'The status of the condition: True, False or Unknown.'
                       type: string
                     type:
-                      description: What is told of.
+                      description: The type of the condition.
                       type: string
                   required:
                   - type
@@ -269,12 +283,12 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               nodes:
-                description: How many nodes it selects.
+                description: The number of nodes that the method selects.
                 maximum: 2147483647
                 minimum: 0
                 type: integer
               observedGeneration:
-                description: Generation of the spec that this status speaks of.
+                description: The generation of the spec on which this status is based.
                 maximum: 999999999999999
                 minimum: 0
                 type: integer

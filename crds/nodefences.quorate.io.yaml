@@ -33,33 +33,33 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: One attempt to establish that a boot of a node has ended; its
-          status is the evidence.
+        description: A NodeFence requests proof that one boot of a node has ended.
+          Its status is the evidence that the listed pods have stopped.
         properties:
           apiVersion:
-            description: quorate.io/v1alpha1
+            description: 'The API version of this object: quorate.io/v1alpha1.'
             type: string
           kind:
-            description: NodeFence
+            description: 'The kind of this object: NodeFence.'
             type: string
           metadata:
             type: object
           spec:
-            description: What is asked; it never changes.
+            description: The node, boot and pods to fence. It is immutable.
             properties:
               attestation:
-                description: A person says that the boot has ended; no method is used
-                  then.
+                description: An administrator's confirmation that the boot has ended.
+                  If set, no FencingMethod is used.
                 properties:
                   by:
-                    description: 'Who says so: the name under which the API server
-                      knows the person.'
+                    description: The user who makes this statement. It must be the
+                      user name that the API server authenticates.
                     maxLength: 256
                     minLength: 1
                     type: string
                   statement:
-                    description: 'How the person knows, for those who look later:
-                      powered off at the PDU.'
+                    description: 'How the user knows that the machine is off, for
+                      the audit trail. For example: powered off at the PDU.'
                     maxLength: 1024
                     minLength: 3
                     type: string
@@ -68,15 +68,15 @@ spec:
                 - statement
                 type: object
               bootID:
-                description: 'The boot that is to have ended: status.nodeInfo.bootID
-                  of the Node, or of the doubtful instance.'
+                description: 'The ID of the boot that must end: the Node''s status.nodeInfo.bootID,
+                  or the bootID in a group''s status.inDoubt.'
                 maxLength: 128
                 minLength: 1
                 type: string
               covers:
-                description: Uids of pods that were deleted before this was asked
-                  for; it is evidence for these alone, for the next boot starts what
-                  was not deleted.
+                description: The UIDs of pods that were deleted before this NodeFence
+                  was created. The fence is evidence only for these pods, because
+                  after a reboot the kubelet restarts any pod that was not deleted.
                 items:
                   maxLength: 64
                   minLength: 1
@@ -86,45 +86,48 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               machine:
-                description: The machine; another one may have taken the node's name.
+                description: Identifies the machine, because another machine can take
+                  over the node's name.
                 properties:
                   machineID:
-                    description: status.nodeInfo.machineID of the Node.
+                    description: The Node's status.nodeInfo.machineID.
                     maxLength: 256
                     minLength: 0
                     type: string
                   nodeUID:
-                    description: Uid of the Node object.
+                    description: The UID of the Node object.
                     maxLength: 256
                     minLength: 0
                     type: string
                   providerID:
-                    description: spec.providerID of the Node.
+                    description: The Node's spec.providerID.
                     maxLength: 256
                     minLength: 0
                     type: string
                   systemUUID:
-                    description: status.nodeInfo.systemUUID of the Node.
+                    description: The Node's status.nodeInfo.systemUUID.
                     maxLength: 256
                     minLength: 0
                     type: string
                 type: object
               node:
-                description: Name of the node.
+                description: The name of the node.
                 maxLength: 240
                 type: string
                 x-kubernetes-validations:
-                - message: 'a node''s name as kubectl get nodes shows it, such as
-                    worker-1: lower case letters, digits, ''-'' and ''.'''
+                - message: must be a node name as kubectl get nodes shows it, such
+                    as worker-1, and contain only lowercase letters, digits, '-' and
+                    '.'
                   rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
               priority:
-                description: 'Of the group that asks: where many nodes are lost together,
-                  the highest are fenced first. Absent: 0.'
+                description: The priority of the requesting group. If many nodes are
+                  lost at once, the highest priorities are fenced first. Defaults
+                  to 0.
                 maximum: 1000
                 minimum: -1000
                 type: integer
               reason:
-                description: Why the operator asks, in one word.
+                description: The machine-readable reason why the fence was requested.
                 maxLength: 64
                 minLength: 1
                 type: string
@@ -134,7 +137,7 @@ spec:
             - node
             type: object
             x-kubernetes-validations:
-            - message: 'spec: what was asked does not change; create another NodeFence'
+            - message: 'spec: is immutable; create a new NodeFence'
               rule: self == oldSelf
           status:
             default:
@@ -142,81 +145,91 @@ spec:
               - type: Succeeded
                 status: Unknown
                 reason: Pending
-                message: no operator has looked at it yet; if that lasts, see whether
-                  Quorate's operator runs, and whether it watches this namespace
+                message: No operator has reconciled this object yet. If this persists,
+                  check that the Quorate operator is running and that it watches this
+                  namespace.
                 lastTransitionTime: "1970-01-01T00:00:00Z"
               - type: Reconciling
                 status: "True"
                 reason: Pending
-                message: no operator has looked at it yet; if that lasts, see whether
-                  Quorate's operator runs, and whether it watches this namespace
+                message: No operator has reconciled this object yet. If this persists,
+                  check that the Quorate operator is running and that it watches this
+                  namespace.
                 lastTransitionTime: "1970-01-01T00:00:00Z"
-            description: Written by the operator alone.
+            description: The observed state. Only the operator writes it.
             properties:
               attempts:
-                description: What was tried, in order.
+                description: The fencing attempts, in the order in which they were
+                  made.
                 items:
                   properties:
                     completionTime:
-                      description: When it ended; absent while it runs.
+                      description: The time at which the attempt ended. Unset while
+                        it is running.
                       type: string
                     message:
-                      description: What does it, and what it says.
+                      description: The Job or remediation object that performs the
+                        attempt, and what it reports.
                       type: string
                     method:
-                      description: Name of the FencingMethod.
+                      description: The name of the FencingMethod.
                       type: string
                     number:
-                      description: From 1, by method.
+                      description: The number of this attempt for its method, starting
+                        at 1.
                       maximum: 2147483647
                       minimum: 0
                       type: integer
                     result:
-                      description: 'Running, Succeeded, Failed, TimedOut, or Refused:
-                        the API server did not let it begin in all its time.'
+                      description: Running, Succeeded, Failed, TimedOut or Refused.
+                        Refused means that the API server rejected the attempt until
+                        its timeout expired.
                       type: string
                     serves:
-                      description: 'Uids of other NodeFences of this boot that were
-                        there before it began: what it brings to light counts for
-                        them, too.'
+                      description: The UIDs of other NodeFences for the same boot
+                        that existed before this attempt started. The result of the
+                        attempt also applies to them.
                       items:
                         type: string
                       maxItems: 256
                       type: array
                     startTime:
-                      description: When it began.
+                      description: The time at which the attempt started.
                       type: string
                   type: object
                 maxItems: 64
                 type: array
               completionTime:
-                description: When it was decided.
+                description: The time at which the fence succeeded or failed.
                 type: string
               conditions:
-                description: 'Succeeded: True is evidence, Unknown is under way, False
-                  is not to be believed. Reconciling while it is under way, and Stalled
-                  when it has failed, are for tools.'
+                description: The condition Succeeded is True if the fence counts as
+                  evidence, Unknown while it is in progress, and False if it failed
+                  or was contradicted. For deployment tools, Reconciling is set while
+                  the fence is in progress, and Stalled if it has failed.
                 items:
                   properties:
                     lastTransitionTime:
-                      description: When its status changed last.
+                      description: The time at which the status last changed.
                       type: string
                     message:
-                      description: Why, and what would help, for people.
+                      description: A human-readable explanation, with a remedy if
+                        there is one.
                       type: string
                     observedGeneration:
-                      description: Generation of the spec that it speaks of.
+                      description: The generation of the spec on which the condition
+                        is based.
                       maximum: 999999999999999
                       minimum: 0
                       type: integer
                     reason:
-                      description: Why, in one word, for tools.
+                      description: The machine-readable reason for the status.
                       type: string
                     status:
-                      description: True, False or Unknown.
+                      description: 'The status of the condition: True, False or Unknown.'
                       type: string
                     type:
-                      description: What is told of.
+                      description: The type of the condition.
                       type: string
                   required:
                   - type
@@ -230,17 +243,17 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               leaseRenewTime:
-                description: 'Of a person''s word: when the node''s Lease was last
-                  renewed, as of when the operator first saw it. Another renewal since
-                  shows that the machine has run.'
+                description: 'For an attestation: the last renewal time of the node''s
+                  Lease when the operator first saw the attestation. A later renewal
+                  shows that the machine was still running.'
                 type: string
               observedGeneration:
-                description: Generation of the spec that this status speaks of.
+                description: The generation of the spec on which this status is based.
                 maximum: 999999999999999
                 minimum: 0
                 type: integer
               startTime:
-                description: When the first attempt began.
+                description: The time at which the first attempt started.
                 type: string
             type: object
         required:

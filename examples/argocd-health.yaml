@@ -9,7 +9,7 @@ metadata:
 data:
   resource.customizations.health.quorate.io_ResourceGroup: &health |
     local status = obj.status or {}
-    local health = {status = "Progressing", message = "no operator has looked at it yet"}
+    local health = {status = "Progressing", message = "No operator has reconciled this object yet."}
     if status.observedGeneration ~= obj.metadata.generation then return health end
     for _, condition in ipairs(status.conditions) do
       if condition.type == "Stalled" and condition.status == "True" then

@@ -1,8 +1,9 @@
-# The chart with its default values, for kubectl apply -k on Kubernetes 1.36 or newer; for older ones use the chart. To use your image, name this folder in a kustomization.yaml of
-# your own, by its path or as https://HOST/REPOSITORY//manifests?ref=TAG:
-#   resources: [FOLDER]
+# The chart rendered with its default values, for kubectl apply -k on Kubernetes 1.36 or later. To set your image, refer to this
+# directory from your own kustomization.yaml, by its path or as https://HOST/REPOSITORY//manifests?ref=TAG:
+#   resources: [DIRECTORY]
 #   images: [{name: quorate/operator, newName: REGISTRY/quorate, newTag: TAG}]
-# Leave the namespace as it is: rights and policies name it. For another one, or other values, use the chart.
+# Do not change the namespace, because the RBAC rules and admission policies refer to it. For another namespace, other values
+# or an earlier Kubernetes version, use the chart.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

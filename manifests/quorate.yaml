@@ -49,52 +49,56 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: How some nodes can be fenced.
+        description: A FencingMethod describes how Quorate can power off or reboot
+          a set of nodes.
         properties:
           apiVersion:
-            description: quorate.io/v1alpha1
+            description: 'The API version of this object: quorate.io/v1alpha1.'
             type: string
           kind:
-            description: FencingMethod
+            description: 'The kind of this object: FencingMethod.'
             type: string
           metadata:
             type: object
           spec:
-            description: For which nodes, in which order, how often and for how long.
+            description: The nodes that the method applies to, how it fences them,
+              and its order, attempts and timeout.
             properties:
               attempts:
                 default: 1
-                description: How often it is tried before the next method.
+                description: How many times this method is tried before the next method.
                 maximum: 10
                 minimum: 1
                 type: integer
               job:
-                description: With type Job.
+                description: The Job that fences the node. Required with the type
+                  Job.
                 properties:
                   podTemplate:
-                    description: PodTemplate in the operator's namespace. Its containers
-                      get QUORATE_NODE, QUORATE_BOOT_ID, QUORATE_NODE_ADDRESS and
-                      QUORATE_PROVIDER_ID; exit code 0 must mean that the node is
-                      off, or has been.
+                    description: The name of a PodTemplate in the operator's namespace.
+                      Its containers get the environment variables QUORATE_NODE, QUORATE_BOOT_ID,
+                      QUORATE_NODE_ADDRESS and QUORATE_PROVIDER_ID. Exit code 0 must
+                      mean that the node is powered off, or was powered off and restarted.
                     maxLength: 253
                     type: string
                     x-kubernetes-validations:
-                    - message: 'the name of a PodTemplate in the operator''s namespace,
-                        such as fence-ipmi: lower case letters, digits, ''-'' and
-                        ''.'''
+                    - message: must be the name of a PodTemplate in the operator's
+                        namespace, such as fence-ipmi, and contain only lowercase
+                        letters, digits, '-' and '.'
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                 required:
                 - podTemplate
                 type: object
               nodeSelector:
-                description: 'Labels of the nodes that it can fence; absent: all nodes.'
+                description: Selects the nodes that this method can fence. If unset,
+                  it applies to all nodes.
                 properties:
                   matchExpressions:
-                    description: Further requirements; the node fulfils all of them.
+                    description: Label requirements. The node must meet all of them.
                     items:
                       properties:
                         key:
-                          description: Key of the label.
+                          description: The key of the label.
                           maxLength: 317
                           minLength: 1
                           type: string
@@ -109,7 +113,7 @@ spec:
                           minLength: 1
                           type: string
                         values:
-                          description: 'With In and NotIn: the values meant.'
+                          description: The label values. Required with In and NotIn.
                           items:
                             maxLength: 63
                             minLength: 0
@@ -122,8 +126,9 @@ spec:
                       - operator
                       type: object
                       x-kubernetes-validations:
-                      - message: 'spec.nodeSelector.matchExpressions[].values: needed
-                          with In and NotIn, and with no other operator'
+                      - message: 'spec.nodeSelector.matchExpressions[].values: is
+                          required with In and NotIn, and not allowed with any other
+                          operator'
                         rule: (self.operator in ['In', 'NotIn']) == (has(self.values)
                           && self.values.size() > 0)
                     maxItems: 16
@@ -134,61 +139,64 @@ spec:
                       maxLength: 63
                       minLength: 0
                       type: string
-                    description: Labels that the node has, with these values.
+                    description: Labels that the node must have, with these values.
                     maxProperties: 64
                     type: object
                 type: object
               order:
                 default: 100
-                description: Methods are tried from the lowest order on; equal ones
-                  by name.
+                description: Methods are tried in ascending order. Methods with the
+                  same order are tried by name.
                 maximum: 1000
                 minimum: 0
                 type: integer
               outOfService:
                 default: Never
-                description: 'AfterFence: once it has fenced a node, the node gets
-                  the taint node.kubernetes.io/out-of-service=quorate:NoExecute, so
-                  that its volumes detach at once and not after six minutes. It goes
-                  when the node has booted and neither deleted pods nor attached volumes
-                  of it are left. The chart has to allow it: fencing.outOfService.'
+                description: 'AfterFence: after this method has fenced a node, Quorate
+                  sets the taint node.kubernetes.io/out-of-service=quorate:NoExecute,
+                  so that the node''s volumes detach immediately instead of after
+                  six minutes. Quorate removes the taint when the node has rebooted
+                  and none of its deleted pods and attached volumes remain. Requires
+                  the chart value fencing.outOfService. Never: Quorate does not set
+                  the taint.'
                 enum:
                 - AfterFence
                 - Never
                 type: string
               remediationTemplate:
-                description: With type RemediationTemplate.
+                description: The template of the remediation object that fences the
+                  node. Required with the type RemediationTemplate.
                 properties:
                   apiVersion:
-                    description: e.g. fence-agents-remediation.medik8s.io/v1alpha1
+                    description: The API version of the template, for example fence-agents-remediation.medik8s.io/v1alpha1.
                     maxLength: 253
                     type: string
                     x-kubernetes-validations:
-                    - message: the apiVersion of that kind, such as v1 or apps/v1
+                    - message: must be an API version, such as v1 or apps/v1
                       rule: self.matches(r'^([a-z0-9]([-.a-z0-9]*[a-z0-9])?/)?v[0-9][a-z0-9]*$')
                   kind:
-                    description: e.g. FenceAgentsRemediationTemplate
+                    description: The kind of the template, for example FenceAgentsRemediationTemplate.
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
-                    - message: a kind of templates, such as SelfNodeRemediationTemplate
+                    - message: must be a kind that ends in Template, such as SelfNodeRemediationTemplate
                       rule: self.matches(r'^[A-Z][A-Za-z0-9]*Template$')
                   name:
-                    description: Name of the template.
+                    description: The name of the template.
                     maxLength: 253
                     type: string
                     x-kubernetes-validations:
-                    - message: 'the name of the template: lower case letters, digits,
-                        ''-'' and ''.'''
+                    - message: must be the name of the template, and contain only
+                        lowercase letters, digits, '-' and '.'
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                   namespace:
-                    description: Namespace of the template; remediation objects are
-                      made there, too.
+                    description: The namespace of the template. Remediation objects
+                      are created in the same namespace.
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
-                    - message: 'the template''s namespace: lower case letters, digits
-                        and ''-'''
+                    - message: must be the template's namespace, and contain only
+                        lowercase letters, digits and '-'
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                 required:
                 - apiVersion
@@ -197,18 +205,20 @@ spec:
                 - namespace
                 type: object
               timeout:
-                description: 'How long one attempt may take: 5s to 1h, e.g. 2m. Absent:
-                  7m with type RemediationTemplate, otherwise 2m.'
+                description: 'How long one attempt may take: 5s to 1h, for example
+                  2m. Defaults to 7m for the type RemediationTemplate, and to 2m otherwise.'
                 maxLength: 16
                 type: string
                 x-kubernetes-validations:
-                - message: 'spec.timeout: from 5s to 1h, such as 20s or 1m30s'
+                - message: 'spec.timeout: must be a duration from 5s to 1h, such as
+                    20s or 1m30s'
                   rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') && duration(self)
                     >= duration('5s') && duration(self) <= duration('1h')
               type:
-                description: 'Job: a Job in the operator''s namespace; RemediationTemplate:
-                  an operator of medik8s; Person: nothing is done but waiting for
-                  kubectl quorate confirm-stopped.'
+                description: 'Job: Quorate runs a Job in the operator''s namespace.
+                  RemediationTemplate: Quorate creates a remediation object for another
+                  operator, such as those of medik8s. Person: Quorate waits for an
+                  administrator to run kubectl quorate confirm-stopped.'
                 enum:
                 - Job
                 - Person
@@ -218,10 +228,11 @@ spec:
             - type
             type: object
             x-kubernetes-validations:
-            - message: 'spec.job: needed with type Job, and with no other type'
+            - message: 'spec.job: is required with type Job, and not allowed with
+                any other type'
               rule: (self.type == 'Job') == has(self.job)
-            - message: 'spec.remediationTemplate: needed with type RemediationTemplate,
-                and with no other type'
+            - message: 'spec.remediationTemplate: is required with type RemediationTemplate,
+                and not allowed with any other type'
               rule: (self.type == 'RemediationTemplate') == has(self.remediationTemplate)
           status:
             default:
@@ -229,35 +240,38 @@ spec:
               - type: Ready
                 status: Unknown
                 reason: Pending
-                message: no operator has looked at it yet; if that lasts, see whether
-                  Quorate's operator runs, and whether it watches this namespace
+                message: No operator has reconciled this object yet. If this persists,
+                  check that the Quorate operator is running and that it watches this
+                  namespace.
                 lastTransitionTime: "1970-01-01T00:00:00Z"
-            description: Written by the operator alone.
+            description: The observed state. Only the operator writes it.
             properties:
               conditions:
-                description: 'Ready: False says what keeps it from fencing a node,
-                  and what would help.'
+                description: The condition Ready reports whether the method can be
+                  used. If it is False, its message gives the cause and the remedy.
                 items:
                   properties:
                     lastTransitionTime:
-                      description: When its status changed last.
+                      description: The time at which the status last changed.
                       type: string
                     message:
-                      description: Why, and what would help, for people.
+                      description: A human-readable explanation, with a remedy if
+                        there is one.
                       type: string
                     observedGeneration:
-                      description: Generation of the spec that it speaks of.
+                      description: The generation of the spec on which the condition
+                        is based.
                       maximum: 999999999999999
                       minimum: 0
                       type: integer
                     reason:
-                      description: Why, in one word, for tools.
+                      description: The machine-readable reason for the status.
                       type: string
                     status:
-                      description: True, False or Unknown.
+                      description: 'The status of the condition: True, False or Unknown.'
                       type: string
                     type:
-                      description: What is told of.
+                      description: The type of the condition.
                       type: string
                   required:
                   - type
@@ -271,12 +285,12 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               nodes:
-                description: How many nodes it selects.
+                description: The number of nodes that the method selects.
                 maximum: 2147483647
                 minimum: 0
                 type: integer
               observedGeneration:
-                description: Generation of the spec that this status speaks of.
+                description: The generation of the spec on which this status is based.
                 maximum: 999999999999999
                 minimum: 0
                 type: integer
@@ -326,33 +340,33 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: One attempt to establish that a boot of a node has ended; its
-          status is the evidence.
+        description: A NodeFence requests proof that one boot of a node has ended.
+          Its status is the evidence that the listed pods have stopped.
         properties:
           apiVersion:
-            description: quorate.io/v1alpha1
+            description: 'The API version of this object: quorate.io/v1alpha1.'
             type: string
           kind:
-            description: NodeFence
+            description: 'The kind of this object: NodeFence.'
             type: string
           metadata:
             type: object
           spec:
-            description: What is asked; it never changes.
+            description: The node, boot and pods to fence. It is immutable.
             properties:
               attestation:
-                description: A person says that the boot has ended; no method is used
-                  then.
+                description: An administrator's confirmation that the boot has ended.
+                  If set, no FencingMethod is used.
                 properties:
                   by:
-                    description: 'Who says so: the name under which the API server
-                      knows the person.'
+                    description: The user who makes this statement. It must be the
+                      user name that the API server authenticates.
                     maxLength: 256
                     minLength: 1
                     type: string
                   statement:
-                    description: 'How the person knows, for those who look later:
-                      powered off at the PDU.'
+                    description: 'How the user knows that the machine is off, for
+                      the audit trail. For example: powered off at the PDU.'
                     maxLength: 1024
                     minLength: 3
                     type: string
@@ -361,15 +375,15 @@ spec:
                 - statement
                 type: object
               bootID:
-                description: 'The boot that is to have ended: status.nodeInfo.bootID
-                  of the Node, or of the doubtful instance.'
+                description: 'The ID of the boot that must end: the Node''s status.nodeInfo.bootID,
+                  or the bootID in a group''s status.inDoubt.'
                 maxLength: 128
                 minLength: 1
                 type: string
               covers:
-                description: Uids of pods that were deleted before this was asked
-                  for; it is evidence for these alone, for the next boot starts what
-                  was not deleted.
+                description: The UIDs of pods that were deleted before this NodeFence
+                  was created. The fence is evidence only for these pods, because
+                  after a reboot the kubelet restarts any pod that was not deleted.
                 items:
                   maxLength: 64
                   minLength: 1
@@ -379,45 +393,48 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               machine:
-                description: The machine; another one may have taken the node's name.
+                description: Identifies the machine, because another machine can take
+                  over the node's name.
                 properties:
                   machineID:
-                    description: status.nodeInfo.machineID of the Node.
+                    description: The Node's status.nodeInfo.machineID.
                     maxLength: 256
                     minLength: 0
                     type: string
                   nodeUID:
-                    description: Uid of the Node object.
+                    description: The UID of the Node object.
                     maxLength: 256
                     minLength: 0
                     type: string
                   providerID:
-                    description: spec.providerID of the Node.
+                    description: The Node's spec.providerID.
                     maxLength: 256
                     minLength: 0
                     type: string
                   systemUUID:
-                    description: status.nodeInfo.systemUUID of the Node.
+                    description: The Node's status.nodeInfo.systemUUID.
                     maxLength: 256
                     minLength: 0
                     type: string
                 type: object
               node:
-                description: Name of the node.
+                description: The name of the node.
                 maxLength: 240
                 type: string
                 x-kubernetes-validations:
-                - message: 'a node''s name as kubectl get nodes shows it, such as
-                    worker-1: lower case letters, digits, ''-'' and ''.'''
+                - message: must be a node name as kubectl get nodes shows it, such
+                    as worker-1, and contain only lowercase letters, digits, '-' and
+                    '.'
                   rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
               priority:
-                description: 'Of the group that asks: where many nodes are lost together,
-                  the highest are fenced first. Absent: 0.'
+                description: The priority of the requesting group. If many nodes are
+                  lost at once, the highest priorities are fenced first. Defaults
+                  to 0.
                 maximum: 1000
                 minimum: -1000
                 type: integer
               reason:
-                description: Why the operator asks, in one word.
+                description: The machine-readable reason why the fence was requested.
                 maxLength: 64
                 minLength: 1
                 type: string
@@ -427,7 +444,7 @@ spec:
             - node
             type: object
             x-kubernetes-validations:
-            - message: 'spec: what was asked does not change; create another NodeFence'
+            - message: 'spec: is immutable; create a new NodeFence'
               rule: self == oldSelf
           status:
             default:
@@ -435,81 +452,91 @@ spec:
               - type: Succeeded
                 status: Unknown
                 reason: Pending
-                message: no operator has looked at it yet; if that lasts, see whether
-                  Quorate's operator runs, and whether it watches this namespace
+                message: No operator has reconciled this object yet. If this persists,
+                  check that the Quorate operator is running and that it watches this
+                  namespace.
                 lastTransitionTime: "1970-01-01T00:00:00Z"
               - type: Reconciling
                 status: "True"
                 reason: Pending
-                message: no operator has looked at it yet; if that lasts, see whether
-                  Quorate's operator runs, and whether it watches this namespace
+                message: No operator has reconciled this object yet. If this persists,
+                  check that the Quorate operator is running and that it watches this
+                  namespace.
                 lastTransitionTime: "1970-01-01T00:00:00Z"
-            description: Written by the operator alone.
+            description: The observed state. Only the operator writes it.
             properties:
               attempts:
-                description: What was tried, in order.
+                description: The fencing attempts, in the order in which they were
+                  made.
                 items:
                   properties:
                     completionTime:
-                      description: When it ended; absent while it runs.
+                      description: The time at which the attempt ended. Unset while
+                        it is running.
                       type: string
                     message:
-                      description: What does it, and what it says.
+                      description: The Job or remediation object that performs the
+                        attempt, and what it reports.
                       type: string
                     method:
-                      description: Name of the FencingMethod.
+                      description: The name of the FencingMethod.
                       type: string
                     number:
-                      description: From 1, by method.
+                      description: The number of this attempt for its method, starting
+                        at 1.
                       maximum: 2147483647
                       minimum: 0
                       type: integer
                     result:
-                      description: 'Running, Succeeded, Failed, TimedOut, or Refused:
-                        the API server did not let it begin in all its time.'
+                      description: Running, Succeeded, Failed, TimedOut or Refused.
+                        Refused means that the API server rejected the attempt until
+                        its timeout expired.
                       type: string
                     serves:
-                      description: 'Uids of other NodeFences of this boot that were
-                        there before it began: what it brings to light counts for
-                        them, too.'
+                      description: The UIDs of other NodeFences for the same boot
+                        that existed before this attempt started. The result of the
+                        attempt also applies to them.
                       items:
                         type: string
                       maxItems: 256
                       type: array
                     startTime:
-                      description: When it began.
+                      description: The time at which the attempt started.
                       type: string
                   type: object
                 maxItems: 64
                 type: array
               completionTime:
-                description: When it was decided.
+                description: The time at which the fence succeeded or failed.
                 type: string
               conditions:
-                description: 'Succeeded: True is evidence, Unknown is under way, False
-                  is not to be believed. Reconciling while it is under way, and Stalled
-                  when it has failed, are for tools.'
+                description: The condition Succeeded is True if the fence counts as
+                  evidence, Unknown while it is in progress, and False if it failed
+                  or was contradicted. For deployment tools, Reconciling is set while
+                  the fence is in progress, and Stalled if it has failed.
                 items:
                   properties:
                     lastTransitionTime:
-                      description: When its status changed last.
+                      description: The time at which the status last changed.
                       type: string
                     message:
-                      description: Why, and what would help, for people.
+                      description: A human-readable explanation, with a remedy if
+                        there is one.
                       type: string
                     observedGeneration:
-                      description: Generation of the spec that it speaks of.
+                      description: The generation of the spec on which the condition
+                        is based.
                       maximum: 999999999999999
                       minimum: 0
                       type: integer
                     reason:
-                      description: Why, in one word, for tools.
+                      description: The machine-readable reason for the status.
                       type: string
                     status:
-                      description: True, False or Unknown.
+                      description: 'The status of the condition: True, False or Unknown.'
                       type: string
                     type:
-                      description: What is told of.
+                      description: The type of the condition.
                       type: string
                   required:
                   - type
@@ -523,17 +550,17 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               leaseRenewTime:
-                description: 'Of a person''s word: when the node''s Lease was last
-                  renewed, as of when the operator first saw it. Another renewal since
-                  shows that the machine has run.'
+                description: 'For an attestation: the last renewal time of the node''s
+                  Lease when the operator first saw the attestation. A later renewal
+                  shows that the machine was still running.'
                 type: string
               observedGeneration:
-                description: Generation of the spec that this status speaks of.
+                description: The generation of the spec on which this status is based.
                 maximum: 999999999999999
                 minimum: 0
                 type: integer
               startTime:
-                description: When the first attempt began.
+                description: The time at which the first attempt started.
                 type: string
             type: object
         required:
@@ -592,60 +619,66 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: 'A request by hand: a group is to be on a node, or not on one,
-          for a time.'
+        description: A Relocation moves a ResourceGroup to a node, or away from a
+          node, until a given time.
         properties:
           apiVersion:
-            description: quorate.io/v1alpha1
+            description: 'The API version of this object: quorate.io/v1alpha1.'
             type: string
           kind:
-            description: Relocation
+            description: 'The kind of this object: Relocation.'
             type: string
           metadata:
             type: object
           spec:
-            description: What is asked; it never changes. Delete the request to end
-              the stay.
+            description: The requested move. It is immutable. To end it early, delete
+              the Relocation.
             properties:
               awayFrom:
-                description: The owner on which the group is not to be.
+                description: The owner that the group must leave. Set exactly one
+                  of to and awayFrom.
                 maxLength: 240
                 type: string
                 x-kubernetes-validations:
-                - message: 'a node''s name as kubectl get nodes shows it, such as
-                    worker-1: lower case letters, digits, ''-'' and ''.'''
+                - message: must be a node name as kubectl get nodes shows it, such
+                    as worker-1, and contain only lowercase letters, digits, '-' and
+                    '.'
                   rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
               group:
-                description: Name of the ResourceGroup, in the same namespace.
+                description: The name of a ResourceGroup in the same namespace.
                 maxLength: 63
                 type: string
                 x-kubernetes-validations:
-                - message: 'the name of a ResourceGroup of the same namespace, such
-                    as orders-db: lower case letters, digits, ''-'' and ''.'''
+                - message: must be the name of a ResourceGroup in the same namespace,
+                    such as orders-db, and contain only lowercase letters, digits,
+                    '-' and '.'
                   rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
               to:
-                description: The owner on which the group is to be.
+                description: The owner to which the group must move. Set exactly one
+                  of to and awayFrom.
                 maxLength: 240
                 type: string
                 x-kubernetes-validations:
-                - message: 'a node''s name as kubectl get nodes shows it, such as
-                    worker-1: lower case letters, digits, ''-'' and ''.'''
+                - message: must be a node name as kubectl get nodes shows it, such
+                    as worker-1, and contain only lowercase letters, digits, '-' and
+                    '.'
                   rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
               ttlSecondsAfterFinished:
                 default: 86400
-                description: 'How long the request is kept after its end: 0 to 31536000
-                  seconds; a day if not said.'
+                description: 'How long the Relocation is kept after it ends, in seconds:
+                  0 to 31536000. Defaults to one day.'
                 maximum: 31536000
                 minimum: 0
                 type: integer
               until:
-                description: A time such as 2026-11-23T06:00:00Z. Moved by then, the
-                  group stays until then, and afterwards its spec rules again. Not
-                  moved by then, the request has expired.
+                description: The time at which the Relocation ends, for example 2026-11-23T06:00:00Z.
+                  A group that has moved stays until this time, and then follows its
+                  own spec again. If the group has not moved by this time, the Relocation
+                  expires.
                 maxLength: 40
                 type: string
                 x-kubernetes-validations:
-                - message: 'spec.until: a time such as 2026-11-23T06:00:00Z'
+                - message: 'spec.until: must be an RFC 3339 time, such as 2026-11-23T06:00:00Z'
                   rule: self.matches(r'^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-](0[0-9]|1[0-4]):[0-5][0-9])$')
                     && timestamp(self) > timestamp('2000-01-01T00:00:00Z')
             required:
@@ -653,9 +686,9 @@ spec:
             - until
             type: object
             x-kubernetes-validations:
-            - message: 'spec: what was asked does not change; create another Relocation'
+            - message: 'spec: is immutable; create a new Relocation'
               rule: self == oldSelf
-            - message: 'spec: exactly one of to and awayFrom'
+            - message: 'spec: must set exactly one of to and awayFrom'
               rule: has(self.to) != has(self.awayFrom)
           status:
             default:
@@ -663,46 +696,52 @@ spec:
               - type: Complete
                 status: Unknown
                 reason: Pending
-                message: no operator has looked at it yet; if that lasts, see whether
-                  Quorate's operator runs, and whether it watches this namespace
+                message: No operator has reconciled this object yet. If this persists,
+                  check that the Quorate operator is running and that it watches this
+                  namespace.
                 lastTransitionTime: "1970-01-01T00:00:00Z"
               - type: Reconciling
                 status: "True"
                 reason: Pending
-                message: no operator has looked at it yet; if that lasts, see whether
-                  Quorate's operator runs, and whether it watches this namespace
+                message: No operator has reconciled this object yet. If this persists,
+                  check that the Quorate operator is running and that it watches this
+                  namespace.
                 lastTransitionTime: "1970-01-01T00:00:00Z"
-            description: Written by the operator alone.
+            description: The observed state. Only the operator writes it.
             properties:
               completionTime:
-                description: When it ended; it is deleted ttlSecondsAfterFinished
-                  later.
+                description: The time at which the Relocation ended. It is deleted
+                  ttlSecondsAfterFinished later.
                 type: string
               conditions:
-                description: 'Accepted; Moved: the group is as asked; Complete: the
-                  request has ended (StayEnded, Expired, Refused). Reconciling while
-                  it waits, and Stalled when it has failed, are for tools.'
+                description: 'Accepted: the operator has accepted the request. Moved:
+                  the group is placed as requested. Complete: the Relocation has ended,
+                  with reason StayEnded, Expired or Refused. For deployment tools,
+                  Reconciling is set while the Relocation waits, and Stalled if it
+                  has failed.'
                 items:
                   properties:
                     lastTransitionTime:
-                      description: When its status changed last.
+                      description: The time at which the status last changed.
                       type: string
                     message:
-                      description: Why, and what would help, for people.
+                      description: A human-readable explanation, with a remedy if
+                        there is one.
                       type: string
                     observedGeneration:
-                      description: Generation of the spec that it speaks of.
+                      description: The generation of the spec on which the condition
+                        is based.
                       maximum: 999999999999999
                       minimum: 0
                       type: integer
                     reason:
-                      description: Why, in one word, for tools.
+                      description: The machine-readable reason for the status.
                       type: string
                     status:
-                      description: True, False or Unknown.
+                      description: 'The status of the condition: True, False or Unknown.'
                       type: string
                     type:
-                      description: What is told of.
+                      description: The type of the condition.
                       type: string
                   required:
                   - type
@@ -716,12 +755,13 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: Generation of the spec that this status speaks of.
+                description: The generation of the spec on which this status is based.
                 maximum: 999999999999999
                 minimum: 0
                 type: integer
               startTime:
-                description: When the operator took it up.
+                description: The time at which the operator started to process the
+                  Relocation.
                 type: string
             type: object
         required:
@@ -789,42 +829,44 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: 'One highly available application: on which nodes it may run,
-          and what it needs of them.'
+        description: A ResourceGroup runs at most one instance of a workload on one
+          of the listed nodes, and moves it to another one when that node is lost.
         properties:
           apiVersion:
-            description: quorate.io/v1alpha1
+            description: 'The API version of this object: quorate.io/v1alpha1.'
             type: string
           kind:
-            description: ResourceGroup
+            description: 'The kind of this object: ResourceGroup.'
             type: string
           metadata:
             type: object
           spec:
-            description: What is wanted; the smallest useful group is a list of nodes
-              and nothing more.
+            description: The desired behavior of the group. Only nodes is required.
             properties:
               constraints:
-                description: What it asks of other groups of its namespace.
+                description: Ordering and placement constraints relative to other
+                  groups in the same namespace.
                 properties:
                   differentNode:
-                    description: Groups that this one is not to be on a node with;
-                      if they are, the one of lower priority leaves.
+                    description: Groups with which this group must not share a node.
+                      If two such groups share a node anyway, the one with the lower
+                      priority leaves.
                     items:
                       properties:
                         group:
-                          description: Name of a ResourceGroup in the same namespace.
+                          description: The name of a ResourceGroup in the same namespace.
                           maxLength: 63
                           type: string
                           x-kubernetes-validations:
-                          - message: 'the name of a ResourceGroup of the same namespace,
-                              such as orders-db: lower case letters, digits, ''-''
-                              and ''.'''
+                          - message: must be the name of a ResourceGroup in the same
+                              namespace, such as orders-db, and contain only lowercase
+                              letters, digits, '-' and '.'
                             rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         strength:
                           default: Required
-                          description: 'Required: rather not at all than otherwise.
-                            Preferred: if an owner can have it so.'
+                          description: 'Required: the group does not start on a node
+                            that violates the constraint. Preferred: nodes that satisfy
+                            the constraint are tried first.'
                           enum:
                           - Preferred
                           - Required
@@ -837,26 +879,27 @@ spec:
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
                     - message: 'spec.constraints.differentNode: each group may be
-                        named once; remove the double'
+                        named only once; remove the duplicate'
                       rule: self.all(c, self.exists_one(d, d.group == c.group))
                   sameNode:
-                    description: Groups whose node this one is to be on; it follows
-                      them.
+                    description: Groups on whose node this group runs. This group
+                      follows them when they move.
                     items:
                       properties:
                         group:
-                          description: Name of a ResourceGroup in the same namespace.
+                          description: The name of a ResourceGroup in the same namespace.
                           maxLength: 63
                           type: string
                           x-kubernetes-validations:
-                          - message: 'the name of a ResourceGroup of the same namespace,
-                              such as orders-db: lower case letters, digits, ''-''
-                              and ''.'''
+                          - message: must be the name of a ResourceGroup in the same
+                              namespace, such as orders-db, and contain only lowercase
+                              letters, digits, '-' and '.'
                             rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         strength:
                           default: Required
-                          description: 'Required: rather not at all than otherwise.
-                            Preferred: if an owner can have it so.'
+                          description: 'Required: the group does not start on a node
+                            that violates the constraint. Preferred: nodes that satisfy
+                            the constraint are tried first.'
                           enum:
                           - Preferred
                           - Required
@@ -869,21 +912,21 @@ spec:
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
                     - message: 'spec.constraints.sameNode: each group may be named
-                        once; remove the double'
+                        only once; remove the duplicate'
                       rule: self.all(c, self.exists_one(d, d.group == c.group))
                   startAfter:
                     description: Groups that must be active and ready before this
-                      one starts; it is not stopped when they are.
+                      group starts. This group keeps running if they stop later.
                     items:
                       properties:
                         group:
-                          description: Name of a ResourceGroup in the same namespace.
+                          description: The name of a ResourceGroup in the same namespace.
                           maxLength: 63
                           type: string
                           x-kubernetes-validations:
-                          - message: 'the name of a ResourceGroup of the same namespace,
-                              such as orders-db: lower case letters, digits, ''-''
-                              and ''.'''
+                          - message: must be the name of a ResourceGroup in the same
+                              namespace, such as orders-db, and contain only lowercase
+                              letters, digits, '-' and '.'
                             rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                       required:
                       - group
@@ -893,65 +936,71 @@ spec:
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
                     - message: 'spec.constraints.startAfter: each group may be named
-                        once; remove the double'
+                        only once; remove the duplicate'
                       rule: self.all(c, self.exists_one(d, d.group == c.group))
                 type: object
                 x-kubernetes-validations:
-                - message: 'spec.constraints: a group is named by sameNode and by
-                    differentNode; take it out of one of them'
+                - message: 'spec.constraints: a group must not be in both sameNode
+                    and differentNode; remove it from one of them'
                   rule: '!has(self.sameNode) || !has(self.differentNode) || self.sameNode.all(s,
                     self.differentNode.all(d, d.group != s.group))'
               failback:
                 default:
                   policy: Never
                   soakTime: 0s
-                description: Whether the group goes back to an earlier owner.
+                description: Whether the group moves back to a preferred owner after
+                  a failover.
                 properties:
                   policy:
                     default: Never
-                    description: 'Never: it stays where it is. Automatic: it goes
-                      back to the first owner in order that can run it; with failover
-                      LeastLoaded only to the home node.'
+                    description: 'Never: the group stays on its new node after a failover.
+                      Automatic: the group moves back to the first eligible owner
+                      in spec.nodes; with the failover policy LeastLoaded, only to
+                      the home node.'
                     enum:
                     - Automatic
                     - Never
                     type: string
                   soakTime:
                     default: 0s
-                    description: 'With Automatic: how long that owner has been up
-                      before: 0s to 168h.'
+                    description: 'How long the preferred owner must have been up before
+                      the group moves back: 0s to 168h. Requires the policy Automatic.'
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:
-                    - message: 'spec.failback.soakTime: from 0s to 168h, such as 20s
-                        or 1m30s'
+                    - message: 'spec.failback.soakTime: must be a duration from 0s
+                        to 168h, such as 20s or 1m30s'
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('0s') && duration(self) <= duration('168h')
                   window:
-                    description: 'With Automatic: only inside this calendar window.'
+                    description: The recurring time window in which the group may
+                      move back. If unset, it may move back at any time. Requires
+                      the policy Automatic.
                     properties:
                       duration:
-                        description: 'How long it stays open: 1m to 168h.'
+                        description: 'How long the window stays open: 1m to 168h.'
                         maxLength: 16
                         type: string
                         x-kubernetes-validations:
-                        - message: 'spec.failback.window.duration: from 1m to 168h,
-                            such as 10m or 1h30m'
+                        - message: 'spec.failback.window.duration: must be a duration
+                            from 1m to 168h, such as 10m or 1h30m'
                           rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$')
                             && duration(self) >= duration('1m') && duration(self)
                             <= duration('168h')
                       schedule:
-                        description: 'When it opens, as in a CronJob: 0 2 * * 6, or
-                          a macro such as @weekly.'
+                        description: When the window opens, in the syntax of a CronJob
+                          schedule, for example 0 2 * * 6 or @weekly.
                         maxLength: 100
                         type: string
                         x-kubernetes-validations:
-                        - message: 'spec.failback.window.schedule: five fields as
-                            in a CronJob, such as 0 2 * * 6, or @daily'
+                        - message: 'spec.failback.window.schedule: must have five
+                            fields as in a CronJob, such as 0 2 * * 6, or be a macro
+                            such as @daily'
                           rule: self.matches(r'^(@[a-z]{5,}|\S+( +\S+){4})$')
                       timeZone:
                         default: UTC
-                        description: 'Of the schedule, by its IANA name: Europe/Berlin.'
+                        description: The IANA name of the schedule's time zone, for
+                          example Europe/Berlin.
                         maxLength: 64
                         minLength: 1
                         type: string
@@ -961,49 +1010,52 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: 'spec.failback.window: only with policy Automatic; set
-                    it, or take the window out'
+                - message: 'spec.failback.window: requires policy Automatic; set that
+                    policy or remove the window'
                   rule: (has(self.policy) && self.policy == 'Automatic') || !has(self.window)
-                - message: 'spec.failback.soakTime: only with policy Automatic; set
-                    it, or take the soak time out'
+                - message: 'spec.failback.soakTime: requires policy Automatic; set
+                    that policy or remove soakTime'
                   rule: (has(self.policy) && self.policy == 'Automatic') || !has(self.soakTime)
                     || !self.soakTime.matches('[1-9]')
               failover:
                 default:
                   policy: NextInOrder
                   gracePeriod: 20s
-                description: When the group leaves a node.
+                description: When the group leaves a node, and where it moves.
                 properties:
                   applicationFailures:
-                    description: 'Failures of the application after which the group
-                      leaves a node; absent: they alone never move it.'
+                    description: Moves the group to another owner after repeated application
+                      failures. If unset, application failures alone never move the
+                      group.
                     properties:
                       avoidFor:
                         default: 30m
-                        description: 'How long the node is avoided afterwards: 1m
-                          to 168h.'
+                        description: 'How long the group avoids the node after it
+                          has reached the limit: 1m to 168h.'
                         maxLength: 16
                         type: string
                         x-kubernetes-validations:
-                        - message: 'spec.failover.applicationFailures.avoidFor: from
-                            1m to 168h, such as 10m or 1h30m'
+                        - message: 'spec.failover.applicationFailures.avoidFor: must
+                            be a duration from 1m to 168h, such as 10m or 1h30m'
                           rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$')
                             && duration(self) >= duration('1m') && duration(self)
                             <= duration('168h')
                       limit:
-                        description: 'Failures after which the node is left: 1 to
-                          100.'
+                        description: 'The number of failures (container restarts and
+                          terminated pods) after which the group leaves the node:
+                          1 to 100.'
                         maximum: 100
                         minimum: 1
                         type: integer
                       window:
                         default: 10m
-                        description: 'How long each of them counts: 1m to 24h.'
+                        description: 'How long each failure counts toward the limit:
+                          1m to 24h.'
                         maxLength: 16
                         type: string
                         x-kubernetes-validations:
-                        - message: 'spec.failover.applicationFailures.window: from
-                            1m to 24h, such as 10m or 1h30m'
+                        - message: 'spec.failover.applicationFailures.window: must
+                            be a duration from 1m to 24h, such as 10m or 1h30m'
                           rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$')
                             && duration(self) >= duration('1m') && duration(self)
                             <= duration('24h')
@@ -1012,33 +1064,36 @@ spec:
                     type: object
                   gracePeriod:
                     default: 20s
-                    description: 'How long a node is silent before the group believes
-                      in its loss: 12s to 1h, e.g. 20s or 1m30s. The operator''s own
-                      setting is the lower limit.'
+                    description: 'How long a node must miss its heartbeats, or be
+                      not Ready, before the group treats it as lost: 12s to 1h, for
+                      example 20s or 1m30s. The chart value operator.nodeDownAfter
+                      is the lower limit. If this is 20s or less, a group with agents
+                      leaves a node earlier, as soon as the node has lost its votes.'
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:
-                    - message: 'spec.failover.gracePeriod: from 12s to 1h, such as
-                        20s or 1m30s; a kubelet renews its Lease every 10s'
+                    - message: 'spec.failover.gracePeriod: must be a duration from
+                        12s to 1h, such as 20s or 1m30s, because a kubelet renews
+                        its Lease every 10s'
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('12s') && duration(self) <= duration('1h')
                   notReadyFor:
-                    description: 'How long an instance that was ready may be not ready,
-                      from 10s to 24h; then the group moves to the next owner, if
-                      there is one. Absent: as long as it takes.'
+                    description: 'How long an instance that has been ready may be
+                      not ready before the group moves to the next eligible owner:
+                      10s to 24h. If unset, the group does not move for this reason.'
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:
-                    - message: 'spec.failover.notReadyFor: from 10s to 24h, such as
-                        20s or 1m30s'
+                    - message: 'spec.failover.notReadyFor: must be a duration from
+                        10s to 24h, such as 20s or 1m30s'
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('10s') && duration(self) <= duration('24h')
                   policy:
                     default: NextInOrder
-                    description: 'NextInOrder: to the next owner in order that can
-                      take over. LeastLoaded: to the one of whose CPU or memory, whichever
-                      is scarcer, other pods request least. Never: the group waits
-                      for its node.'
+                    description: 'NextInOrder: the group moves to the first eligible
+                      owner in spec.nodes. LeastLoaded: it moves to the owner on which
+                      other pods request the smallest share of CPU or memory, whichever
+                      is scarcer there. Never: it waits for its node to return.'
                     enum:
                     - LeastLoaded
                     - Never
@@ -1048,22 +1103,27 @@ spec:
               fencing:
                 default:
                   stopTimeout: 30s
-                description: What proves that a former instance has stopped.
+                description: What proves that a previous instance has stopped.
                 properties:
                   evidence:
-                    description: 'Evidence accepted beyond StopProof (the kubelet''s
-                      own report) and NeverBound, which always count. NodeFenced:
-                      a FencingMethod has switched the node off. OutOfService: an
-                      administrator set the taint node.kubernetes.io/out-of-service
-                      while the node was silent. Attested: a person said so with kubectl
-                      quorate confirm-stopped. NodeDeleted: the Node object is gone;
-                      only where machines are deleted before their nodes, for kubectl
-                      delete node looks the same. SelfFenced: its node has halted
-                      it by itself, because the agents of the group''s other nodes
-                      withhold their votes; that rests on clocks, and on a machine
-                      that is not paused. Unfenced, alone: two may run. Empty: none.
-                      Absent: NodeFenced, OutOfService, Attested, and SelfFenced unless
-                      another node can write to a volume of the pod.'
+                    description: 'The evidence that the group accepts in addition
+                      to StopProof (the kubelet reports that the pod has stopped)
+                      and NeverBound (the pod never had a node), which always count.
+                      NodeFenced: a FencingMethod has powered the node off. OutOfService:
+                      an administrator set the taint node.kubernetes.io/out-of-service
+                      while the node sent no heartbeats. Attested: an administrator
+                      ran kubectl quorate confirm-stopped. NodeDeleted: the Node object
+                      was deleted; use this only if machines are always deleted before
+                      their Node objects, because kubectl delete node looks the same.
+                      SelfFenced: the node''s agent has frozen the pod''s cgroup,
+                      because the agents on the other owners no longer vote for it;
+                      this assumes that clocks run at about the same rate and that
+                      the machine is not paused. Unfenced: no proof is required and
+                      two instances can run at the same time; it must be the only
+                      entry. An empty list accepts no additional evidence. If unset,
+                      the group accepts NodeFenced, OutOfService and Attested, and
+                      also SelfFenced unless another node can write to one of the
+                      pod''s volumes.'
                     items:
                       enum:
                       - Attested
@@ -1077,63 +1137,68 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
-                    - message: 'spec.fencing.evidence: Unfenced needs no other evidence;
-                        leave it alone in the list, or take it out'
+                    - message: 'spec.fencing.evidence: Unfenced must be the only entry;
+                        remove it or the other entries'
                       rule: '!(''Unfenced'' in self) || self.size() == 1'
                   stopTimeout:
                     default: 30s
-                    description: 'How long beyond a pod''s own grace period its stop
-                      may take on a node that answers, before the node is fenced:
-                      0s to 1h.'
+                    description: 'How long a pod on a responsive node may take to
+                      stop, in addition to its termination grace period, before Quorate
+                      fences the node: 0s to 1h.'
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:
-                    - message: 'spec.fencing.stopTimeout: from 0s to 1h, such as 20s
-                        or 1m30s'
+                    - message: 'spec.fencing.stopTimeout: must be a duration from
+                        0s to 1h, such as 20s or 1m30s'
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('0s') && duration(self) <= duration('1h')
                 type: object
               nodes:
-                description: 'The owner list: names of 2 to 32 nodes in order of preference;
-                  the first is the home node. Quote names that look like numbers.'
+                description: 'The owners: the names of 2 to 32 nodes on which the
+                  group may run, in order of preference. The first one is the home
+                  node. Quote names that look like numbers.'
                 items:
-                  description: 'Name of a node, as in kubectl get nodes: lower case
-                    letters, digits, ''-'' and ''.'''
+                  description: The name of a node, as kubectl get nodes shows it.
                   maxLength: 240
                   type: string
                   x-kubernetes-validations:
-                  - message: 'a node''s name as kubectl get nodes shows it, such as
-                      worker-1: lower case letters, digits, ''-'' and ''.'''
+                  - message: must be a node name as kubectl get nodes shows it, such
+                      as worker-1, and contain only lowercase letters, digits, '-'
+                      and '.'
                     rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                 maxItems: 32
                 minItems: 2
                 type: array
                 x-kubernetes-list-type: atomic
                 x-kubernetes-validations:
-                - message: 'spec.nodes: each node may be listed once; remove the double'
+                - message: 'spec.nodes: each node may be listed only once; remove
+                    the duplicate'
                   rule: self.all(n, self.exists_one(m, m == n))
               objectives:
-                description: What status measures the group by.
+                description: Targets that the status reports on. They do not affect
+                  any decision.
                 properties:
                   recovery:
-                    description: 'How long the application may be away at a failover,
-                      from the last sign of life to its readiness elsewhere: 1s to
-                      24h. Status counts how often that was met.'
+                    description: 'The target duration of a failover, from the node''s
+                      last heartbeat until the group is ready on another node: 1s
+                      to 24h. status.recovery counts how often the target was met.'
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:
-                    - message: 'spec.objectives.recovery: from 1s to 24h, such as
-                        20s or 1m30s'
+                    - message: 'spec.objectives.recovery: must be a duration from
+                        1s to 24h, such as 20s or 1m30s'
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('1s') && duration(self) <= duration('24h')
                 type: object
               priority:
                 default: 0
-                description: 'From -1000 to 1000. Where the loss of a node moves several
-                  groups and room is short, the higher one goes first: for five minutes
-                  after the evidence its room is kept. Of two groups that must not
-                  share a node and do, the one of lower priority leaves it; of equal
-                  ones, the one whose name comes last.'
+                description: The priority of the group, from -1000 to 1000. If the
+                  loss of a node moves several groups and capacity is short, the group
+                  with the higher priority goes first, and the other groups leave
+                  its capacity free for up to five minutes after their own instances
+                  are proven stopped. If two groups share a node despite differentNode,
+                  the one with the lower priority leaves; if the priorities are equal,
+                  the one whose name sorts last leaves.
                 maximum: 1000
                 minimum: -1000
                 type: integer
@@ -1142,26 +1207,32 @@ spec:
                   rule: Majority
                   witness: None
                   onLoss: Suspend
-                description: What the group needs of its nodes to be allowed to run.
+                description: How many owners must be online for the group to run,
+                  and what happens otherwise.
                 properties:
                   expression:
-                    description: 'With rule SufficientResources: a condition in CEL
-                      over online, the owners that are online, each with name, labels
-                      and allocatable (bytes, cores), like online.map(o, o.allocatable.memory).sum()
-                      >= quantity(''64Gi''). The more owners, the sooner it should
-                      be true.'
+                    description: 'A CEL expression that decides whether the group
+                      has quorum. Required with the rule SufficientResources. The
+                      variable online lists the online owners, each with name, labels
+                      and allocatable (in bytes and cores). For example: online.map(o,
+                      o.allocatable.memory).sum() >= quantity(''64Gi''). If the expression
+                      is true for a set of owners, it must remain true when more owners
+                      come online.'
                     maxLength: 1024
                     minLength: 1
                     type: string
                   minimumOnline:
-                    description: Owners that must be online; with rule MinimumOnline.
+                    description: The number of owners that must be online. Required
+                      with the rule MinimumOnline.
                     maximum: 32
                     minimum: 1
                     type: integer
                   onLoss:
                     default: Suspend
-                    description: 'When quorum is lost. Suspend: stop the group, resume
-                      when it is back. Freeze: leave what runs, start and move nothing.'
+                    description: 'What happens when the group loses quorum. Suspend:
+                      Quorate stops the group, and resumes it when quorum returns.
+                      Freeze: running pods keep running, and nothing is started or
+                      moved.'
                     enum:
                     - Freeze
                     - Suspend
@@ -1169,8 +1240,9 @@ spec:
                   rule:
                     default: Majority
                     description: 'Majority: more than half of spec.nodes must be online.
-                      AtLeastOne: one is enough. MinimumOnline: as many as minimumOnline
-                      says. SufficientResources: expression decides.'
+                      AtLeastOne: one online owner is enough. MinimumOnline: at least
+                      minimumOnline owners must be online. SufficientResources: expression
+                      must be true.'
                     enum:
                     - AtLeastOne
                     - Majority
@@ -1179,61 +1251,63 @@ spec:
                     type: string
                   witness:
                     default: None
-                    description: 'None, or ControlPlane: with an even number of owners
-                      the control plane has a vote too; with rule Majority.'
+                    description: 'None: only owners count toward quorum. ControlPlane:
+                      if the number of owners is even, the control plane has one vote;
+                      this requires the rule Majority.'
                     enum:
                     - ControlPlane
                     - None
                     type: string
                 type: object
                 x-kubernetes-validations:
-                - message: 'spec.quorum.expression: needed with rule SufficientResources,
-                    and with no other rule'
+                - message: 'spec.quorum.expression: is required with rule SufficientResources,
+                    and not allowed with any other rule'
                   rule: (has(self.rule) && self.rule == 'SufficientResources') ==
                     has(self.expression)
-                - message: 'spec.quorum.minimumOnline: needed with rule MinimumOnline,
-                    and with no other rule'
+                - message: 'spec.quorum.minimumOnline: is required with rule MinimumOnline,
+                    and not allowed with any other rule'
                   rule: (has(self.rule) && self.rule == 'MinimumOnline') == has(self.minimumOnline)
-                - message: 'spec.quorum.witness: has a vote under rule Majority only;
-                    leave it None'
+                - message: 'spec.quorum.witness: must be None unless the rule is Majority'
                   rule: '!has(self.witness) || self.witness == ''None'' || !has(self.rule)
                     || self.rule == ''Majority'''
               resources:
-                description: 'What the group consists of: on one node, moved together;
-                  started and stopped in the order that their after says. Absent:
-                  one workload.'
+                description: The workloads and referenced objects of the group. They
+                  run on one node, move together, and start and stop in the order
+                  given by their after fields. If unset, the group has one workload.
                 items:
                   properties:
                     after:
-                      description: Entries further up that must be ready before it
-                        starts, and that stop after it.
+                      description: The names of earlier entries that must be ready
+                        before this resource starts. They stop after this resource.
                       items:
                         maxLength: 63
                         type: string
                         x-kubernetes-validations:
-                        - message: 'the name of an entry further up, such as db: lower
-                            case letters, digits and ''-'''
+                        - message: must be the name of an earlier entry, such as db,
+                            and contain only lowercase letters, digits and '-'
                           rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                       maxItems: 15
                       type: array
                       x-kubernetes-list-type: atomic
                     name:
-                      description: Its name; pods carry it in their label quorate.io/resource.
-                        A pod without that label is of the resource main.
+                      description: The name of the resource. Its pods carry this name
+                        in the label quorate.io/resource. A pod without that label
+                        belongs to the resource named main.
                       maxLength: 63
                       type: string
                       x-kubernetes-validations:
-                      - message: 'a name of its own, such as db: lower case letters,
-                          digits and ''-'''
+                      - message: must be a unique name, such as db, and contain only
+                          lowercase letters, digits and '-'
                         rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                     readiness:
-                      description: 'When the object counts as ready. Absent: by its
-                        kind and conditions.'
+                      description: When the referenced object counts as ready. If
+                        unset, readiness depends on the object's kind and conditions.
                       properties:
                         expression:
-                          description: A condition in CEL over object, as the API
-                            server shows it, like has(object.spec.clusterIP). What
-                            it asks for and is not there makes it not ready.
+                          description: 'A CEL expression over the variable object,
+                            which holds the referenced object. For example: has(object.spec.clusterIP).
+                            If the expression reads a field that is absent, the object
+                            is not ready.'
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1241,32 +1315,35 @@ spec:
                       - expression
                       type: object
                     ref:
-                      description: 'An object without pods of the group: its readiness
-                        is waited for, and it is never changed.'
+                      description: An object in the group's namespace that the group
+                        waits for, instead of a workload. Quorate never modifies the
+                        object.
                       properties:
                         apiVersion:
-                          description: 'As in its manifest: v1, or example.com/v1.'
+                          description: The API version of the object, for example
+                            v1 or example.com/v1.
                           maxLength: 253
                           type: string
                           x-kubernetes-validations:
-                          - message: the apiVersion of that kind, such as v1 or apps/v1
+                          - message: must be an API version, such as v1 or apps/v1
                             rule: self.matches(r'^([a-z0-9]([-.a-z0-9]*[a-z0-9])?/)?v[0-9][a-z0-9]*$')
                         kind:
-                          description: 'Service: needs a ready endpoint. PersistentVolumeClaim:
-                            has to be bound. Any other: its conditions Ready and Available,
-                            if it has them, are True, and Stalled and Reconciling
-                            are not.'
+                          description: The kind of the object. A Service is ready
+                            when it has a ready endpoint, and a PersistentVolumeClaim
+                            when it is bound. Any other object is ready when its conditions
+                            Ready and Available are True if present, and its conditions
+                            Stalled and Reconciling are not True.
                           maxLength: 63
                           type: string
                           x-kubernetes-validations:
-                          - message: a kind, such as Service
+                          - message: must be a kind, such as Service
                             rule: self.matches(r'^[A-Z][A-Za-z0-9]*$')
                         name:
-                          description: Its name, in the group's namespace.
+                          description: The name of the object, in the group's namespace.
                           maxLength: 253
                           type: string
                           x-kubernetes-validations:
-                          - message: the name of the object, such as orders-db
+                          - message: must be the name of the object, such as orders-db
                             rule: self.matches(r'^[^./%?#][^/%?#]*$')
                       required:
                       - apiVersion
@@ -1274,48 +1351,49 @@ spec:
                       - name
                       type: object
                     startTimeout:
-                      description: 'How long a start may take, from 1s to 24h; then
-                        the group moves to the next owner, if there is one. Absent:
-                        as long as it takes once a container has begun; 10 minutes
-                        if none has (image, volume).'
+                      description: 'How long the resource may take to become ready
+                        before the group moves to the next eligible owner: 1s to 24h.
+                        If unset, there is no limit once a container has started,
+                        and a limit of 10 minutes while none has, for example because
+                        of an image or a volume.'
                       maxLength: 16
                       type: string
                       x-kubernetes-validations:
-                      - message: 'spec.resources[].startTimeout: from 1s to 24h, such
-                          as 20s or 1m30s'
+                      - message: 'spec.resources[].startTimeout: must be a duration
+                          from 1s to 24h, such as 20s or 1m30s'
                         rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                           duration(self) >= duration('1s') && duration(self) <= duration('24h')
                   required:
                   - name
                   type: object
                   x-kubernetes-validations:
-                  - message: 'spec.resources[].startTimeout: only workloads are started;
-                      take it out, or take ref out'
+                  - message: 'spec.resources[].startTimeout: is allowed only for workloads;
+                      remove either startTimeout or ref'
                     rule: '!has(self.ref) || !has(self.startTimeout)'
-                  - message: 'spec.resources[].readiness: only of an object named
-                      by ref; a workload is ready when its pod is'
+                  - message: 'spec.resources[].readiness: is allowed only together
+                      with ref; a workload is ready when its pod is ready'
                     rule: has(self.ref) || !has(self.readiness)
                 maxItems: 16
                 type: array
                 x-kubernetes-list-type: atomic
                 x-kubernetes-validations:
-                - message: 'spec.resources: each name may be used once; rename the
-                    double'
+                - message: 'spec.resources: names must be unique; rename the duplicate'
                   rule: self.all(r, self.exists_one(s, s.name == r.name))
-                - message: 'spec.resources: after names entries further up only; move
-                    those up, or correct the name'
+                - message: 'spec.resources: after may name only earlier entries; reorder
+                    the entries or correct the name'
                   rule: '[0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15].all(i,
                     i >= size(self) || !has(self[i].after) || self[i].after.all(a,
                     [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15].exists(j,
                     j < i && self[j].name == a)))'
-                - message: 'spec.resources: at least one is a workload, without ref;
-                    add the one that is to run'
+                - message: 'spec.resources: at least one entry must be a workload
+                    (an entry without ref)'
                   rule: self.exists(r, !has(r.ref))
               run:
                 default: Always
-                description: 'Always: it runs whenever it may. Paused: nothing is
-                  started, stopped or moved, while people work on it. Stopped: it
-                  is stopped in order, and stays stopped; that done, it is Ready.'
+                description: 'Always: the group runs whenever it is allowed to. Paused:
+                  Quorate does not start, stop or move anything in the group; use
+                  this for manual maintenance. Stopped: Quorate stops the group''s
+                  resources in order and keeps them stopped; the group is then Ready.'
                 enum:
                 - Always
                 - Paused
@@ -1325,14 +1403,15 @@ spec:
                 default:
                   policy: FirstAvailable
                   settlingTime: 2m
-                description: Where the group starts when it was not running.
+                description: 'Where the group starts when it has not been running:
+                  at the first start, after run: Stopped, and after a suspension.'
                 properties:
                   policy:
                     default: FirstAvailable
-                    description: 'FirstAvailable: on the first owner in order that
-                      can. HomeNode: on the first node of the list and no other. AllOwners:
-                      as the first, once every owner is online, or the settling time
-                      is over.'
+                    description: 'FirstAvailable: the group starts on the first eligible
+                      owner. HomeNode: it starts only on the first node in spec.nodes.
+                      AllOwners: like FirstAvailable, but the group waits until every
+                      owner is online or settlingTime has elapsed.'
                     enum:
                     - AllOwners
                     - FirstAvailable
@@ -1340,13 +1419,14 @@ spec:
                     type: string
                   settlingTime:
                     default: 2m
-                    description: 'With AllOwners: how long the owners that are missing
-                      are waited for, counted from the quorum: 0s to 1h.'
+                    description: 'With the policy AllOwners: how long the group waits
+                      for missing owners, measured from when it has quorum: 0s to
+                      1h.'
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:
-                    - message: 'spec.startup.settlingTime: from 0s to 1h, such as
-                        20s or 1m30s'
+                    - message: 'spec.startup.settlingTime: must be a duration from
+                        0s to 1h, such as 20s or 1m30s'
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('0s') && duration(self) <= duration('1h')
                 type: object
@@ -1354,7 +1434,7 @@ spec:
             - nodes
             type: object
             x-kubernetes-validations:
-            - message: 'spec.quorum.minimumOnline: at most the number of spec.nodes'
+            - message: 'spec.quorum.minimumOnline: must not exceed the number of spec.nodes'
               rule: '!has(self.quorum) || !has(self.quorum.minimumOnline) || self.quorum.minimumOnline
                 <= size(self.nodes)'
           status:
@@ -1363,40 +1443,46 @@ spec:
               - type: Ready
                 status: Unknown
                 reason: Pending
-                message: no operator has looked at it yet; if that lasts, see whether
-                  Quorate's operator runs, and whether it watches this namespace
+                message: No operator has reconciled this object yet. If this persists,
+                  check that the Quorate operator is running and that it watches this
+                  namespace.
                 lastTransitionTime: "1970-01-01T00:00:00Z"
-            description: What the operator sees and does; a view of the group's record
-              for people and tools.
+            description: The observed state of the group. The operator derives it
+              from the group's record, which is the source of truth.
             properties:
               activeNode:
-                description: Node of the held claim; absent if there is none.
+                description: The node on which the group holds its claim. Unset if
+                  it holds none.
                 type: string
               conditions:
-                description: Ready is the summary; Quorate, Active, Exclusive, Suspended
-                  and Stalled say more; ReadyToFailOver, whether any one owner could
-                  be lost.
+                description: 'Ready: the summary. Quorate: enough owners are online.
+                  Active: the instance is ready. Exclusive: no other instance can
+                  be running. Suspended: the group is stopped for lack of quorum.
+                  Stalled: the group needs manual intervention. ReadyToFailOver: the
+                  group would survive the loss of any one owner.'
                 items:
                   properties:
                     lastTransitionTime:
-                      description: When its status changed last.
+                      description: The time at which the status last changed.
                       type: string
                     message:
-                      description: Why, and what would help, for people.
+                      description: A human-readable explanation, with a remedy if
+                        there is one.
                       type: string
                     observedGeneration:
-                      description: Generation of the spec that it speaks of.
+                      description: The generation of the spec on which the condition
+                        is based.
                       maximum: 999999999999999
                       minimum: 0
                       type: integer
                     reason:
-                      description: Why, in one word, for tools.
+                      description: The machine-readable reason for the status.
                       type: string
                     status:
-                      description: True, False or Unknown.
+                      description: 'The status of the condition: True, False or Unknown.'
                       type: string
                     type:
-                      description: What is told of.
+                      description: The type of the condition.
                       type: string
                   required:
                   - type
@@ -1410,153 +1496,160 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               epoch:
-                description: Grows by one with each decision about who is active.
+                description: A number that increases with each decision about where
+                  the group is active.
                 maximum: 999999999999999
                 minimum: 0
                 type: integer
               history:
-                description: The last decisions, newest first.
+                description: The most recent decisions, newest first.
                 items:
                   properties:
                     action:
-                      description: 'Start; Failover; Failback; Move: by a Relocation,
-                        off a node that is cordoned, about to be rebooted by somebody
-                        else or no owner any more, or because of another group; Resume:
-                        quorum is restored; Adopt: it ran already; Rebuild: the record
-                        was lost.'
+                      description: 'Start, Failover, Failback, Move, Resume, Adopt
+                        or Rebuild. Move: the group moved because of a Relocation
+                        or another group, or because its node was cordoned, was about
+                        to be rebooted by another operator, or was removed from spec.nodes.
+                        Resume: quorum was restored. Adopt: the pod was already running.
+                        Rebuild: the group''s record was lost.'
                       type: string
                     duration:
-                      description: How long it took to carry it out, as far as it
-                        is known.
+                      description: How long each phase took, as far as it is known.
                       properties:
                         detect:
-                          description: From the last sign of life of the node that
-                            was left to the decision to leave it.
+                          description: The time from the last heartbeat of the previous
+                            node to the decision to leave it.
                           type: string
                         fence:
-                          description: From when a fence was asked for to the claim,
-                            for which the node had to be proven off; absent where
-                            none was needed.
+                          description: The time from the fence request to the new
+                            claim. Unset if no fence was needed.
                           type: string
                         start:
-                          description: From the claim to readiness.
+                          description: The time from the new claim until the group
+                            was ready.
                           type: string
                         stop:
-                          description: From the decision to leave to the proof that
-                            everything had stopped, or, where that did not come, until
-                            a fence was asked for.
+                          description: The time from the decision to leave until all
+                            pods were proven stopped or, if that proof did not come,
+                            until a fence was requested.
                           type: string
                         total:
-                          description: All of that together.
+                          description: The sum of all phases.
                           type: string
                       type: object
                     epoch:
-                      description: Epoch that began with it.
+                      description: The epoch that started with this decision.
                       maximum: 999999999999999
                       minimum: 0
                       type: integer
                     evidence:
-                      description: What proved that the former instance had stopped;
-                        empty if there was none.
+                      description: The evidence that proved that the previous instance
+                        had stopped. Empty if there was none.
                       type: string
                     from:
-                      description: Node that was left; empty if there was none.
+                      description: The node that the group left. Empty if it had none.
                       type: string
                     reason:
-                      description: Why, in one word, as a condition says it.
+                      description: The machine-readable reason for the decision, as
+                        it appears in conditions.
                       type: string
                     time:
-                      description: When it was recorded.
+                      description: The time at which the decision was recorded.
                       type: string
                     to:
-                      description: Node of the new claim.
+                      description: The node of the new claim.
                       type: string
                   type: object
                 type: array
               homeNode:
-                description: First node of the list.
+                description: The first node in spec.nodes.
                 type: string
               inDoubt:
-                description: What may still run where it should not, and what would
-                  settle it.
+                description: Pods that might still be running where they must not,
+                  and the evidence that would prove them stopped.
                 items:
                   properties:
                     accepts:
-                      description: Evidence that this group accepts for it.
+                      description: The kinds of evidence that the group accepts for
+                        this pod.
                       items:
                         type: string
                       type: array
                     bootID:
-                      description: Boot of the node that must have ended.
+                      description: The ID of the boot that must be proven to have
+                        ended.
                       type: string
                     machine:
-                      description: The machine that it was let through for.
+                      description: The machine for which the pod was admitted.
                       properties:
                         machineID:
-                          description: status.nodeInfo.machineID of the Node.
+                          description: The Node's status.nodeInfo.machineID.
                           type: string
                         nodeUID:
-                          description: Uid of the Node object.
+                          description: The UID of the Node object.
                           type: string
                         providerID:
-                          description: spec.providerID of the Node.
+                          description: The Node's spec.providerID.
                           type: string
                         systemUUID:
-                          description: status.nodeInfo.systemUUID of the Node.
+                          description: The Node's status.nodeInfo.systemUUID.
                           type: string
                       type: object
                     node:
-                      description: Node on which it may run.
+                      description: The node on which the pod might still be running.
                       type: string
                     nodeFence:
-                      description: NodeFence that was asked to prove that it has stopped;
-                        absent if there is none.
+                      description: The name of the NodeFence that was created to prove
+                        that the pod has stopped. Unset if there is none.
                       type: string
                     pod:
-                      description: Name of its pod.
+                      description: The name of the pod.
                       type: string
                     podUID:
-                      description: Uid of its pod.
+                      description: The UID of the pod.
                       type: string
                     resource:
-                      description: Entry of spec.resources that it is an instance
-                        of; main if there are none.
+                      description: The entry of spec.resources to which the pod belongs,
+                        or main if spec.resources is unset.
                       type: string
                   type: object
                 type: array
               observedGeneration:
-                description: Generation of the spec that this status speaks of.
+                description: The generation of the spec on which this status is based.
                 maximum: 999999999999999
                 minimum: 0
                 type: integer
               owners:
-                description: Votes and readiness to take over, in the order of spec.nodes.
+                description: 'For each owner, in the order of spec.nodes: whether
+                  it counts toward quorum, and whether it could take over.'
                 items:
                   properties:
                     avoidedUntil:
-                      description: Until when the group keeps off it after failures
-                        there; absent if it does not.
+                      description: The time until which the group avoids this node
+                        after failures there. Unset if the node is not avoided.
                       type: string
                     message:
-                      description: The same for people; empty if there is nothing
-                        to add.
+                      description: A human-readable explanation of the reason. Empty
+                        if there is nothing to add.
                       type: string
                     node:
-                      description: Name of the node.
+                      description: The name of the node.
                       type: string
                     reason:
-                      description: Why it could take over, or could not, in one word.
+                      description: The machine-readable reason why the node could
+                        or could not take over.
                       type: string
                     takeOver:
-                      description: Whether the group is, or could become, active there
-                        now.
+                      description: 'Active: the group is active on this node. Ready:
+                        the node could take over the group now. Impossible: it could
+                        not.'
                       enum:
                       - Active
                       - Impossible
                       - Ready
                       type: string
                     vote:
-                      description: Whether the node counts towards quorum.
+                      description: Whether the node counts toward quorum.
                       enum:
                       - Counted
                       - Missing
@@ -1569,30 +1662,32 @@ spec:
                 - node
                 x-kubernetes-list-type: map
               quorum:
-                description: The votes, and what they are enough for.
+                description: The current votes, and the number required for quorum.
                 properties:
                   margin:
-                    description: How many more votes may be lost; not told under SufficientResources.
+                    description: The number of additional votes that the group can
+                      lose and still have quorum. Unset with the rule SufficientResources.
                     maximum: 2147483647
                     minimum: 0
                     type: integer
                   needed:
-                    description: Votes needed.
+                    description: The number of votes required for quorum.
                     maximum: 2147483647
                     minimum: 0
                     type: integer
                   of:
-                    description: Votes in all.
+                    description: The total number of votes.
                     maximum: 2147483647
                     minimum: 0
                     type: integer
                   online:
-                    description: Votes that count now, with the witness's.
+                    description: The number of votes that currently count, including
+                      that of the witness.
                     maximum: 2147483647
                     minimum: 0
                     type: integer
                   rule:
-                    description: The rule that counts, as in spec.quorum.rule.
+                    description: The quorum rule in effect, from spec.quorum.rule.
                     enum:
                     - AtLeastOne
                     - Majority
@@ -1600,50 +1695,55 @@ spec:
                     - SufficientResources
                     type: string
                   summary:
-                    description: online/of, as in the QUORUM column.
+                    description: The current and total number of votes, as shown in
+                      the QUORUM column, for example 2/3.
                     type: string
                 type: object
               recovery:
-                description: How often spec.objectives.recovery was met; absent without
-                  one.
+                description: How often the failovers among the last 32 decisions met
+                  spec.objectives.recovery. Unset if there is no objective.
                 properties:
                   last:
-                    description: How long the last one took.
+                    description: The duration of the most recent failover.
                     type: string
                   met:
-                    description: How many took no longer.
+                    description: The number of recent failovers that met the objective.
                     maximum: 2147483647
                     minimum: 0
                     type: integer
                   missed:
-                    description: How many took longer.
+                    description: The number of recent failovers that took longer than
+                      the objective.
                     maximum: 2147483647
                     minimum: 0
                     type: integer
                 type: object
               resources:
-                description: What each part of the group does.
+                description: The state of each resource of the group.
                 items:
                   properties:
                     message:
-                      description: What is wrong with it, or waited for.
+                      description: A human-readable description of the problem, or
+                        of what the resource is waiting for.
                       type: string
                     name:
-                      description: Entry of spec.resources; main if there are none.
+                      description: The name of the entry in spec.resources, or main
+                        if spec.resources is unset.
                       type: string
                     pod:
-                      description: Name of its pod.
+                      description: The name of the resource's pod.
                       type: string
                     podUID:
-                      description: Uid of its pod.
+                      description: The UID of the resource's pod.
                       type: string
                     reason:
-                      description: Why, in one word.
+                      description: The machine-readable reason for the state.
                       type: string
                     state:
-                      description: 'Waiting: it is not let through, or, of an object,
-                        not ready; Starting; Ready; Stopping; InDoubt: it may still
-                        run where it should not.'
+                      description: 'Stopped, Waiting, Starting, Ready, Failed, Stopping
+                        or InDoubt. Waiting: the pod has not been admitted, or the
+                        referenced object is not ready. InDoubt: the pod might still
+                        be running where it must not.'
                       enum:
                       - Failed
                       - InDoubt
@@ -1665,17 +1765,16 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: 'metadata.name: at most 63 characters, it is used as a label value;
-            choose a shorter name'
+        - message: 'metadata.name: must be at most 63 characters, because it is used
+            as a label value; choose a shorter name'
           rule: self.metadata.name.size() <= 63
-        - message: 'spec.constraints.differentNode: names the group itself; take it
-            out'
+        - message: 'spec.constraints.differentNode: must not name the group itself'
           rule: '!has(self.spec.constraints) || !has(self.spec.constraints.differentNode)
             || self.spec.constraints.differentNode.all(c, c.group != self.metadata.name)'
-        - message: 'spec.constraints.sameNode: names the group itself; take it out'
+        - message: 'spec.constraints.sameNode: must not name the group itself'
           rule: '!has(self.spec.constraints) || !has(self.spec.constraints.sameNode)
             || self.spec.constraints.sameNode.all(c, c.group != self.metadata.name)'
-        - message: 'spec.constraints.startAfter: names the group itself; take it out'
+        - message: 'spec.constraints.startAfter: must not name the group itself'
           rule: '!has(self.spec.constraints) || !has(self.spec.constraints.startAfter)
             || self.spec.constraints.startAfter.all(c, c.group != self.metadata.name)'
     served: true
@@ -1685,7 +1784,7 @@ spec:
 
 ---
 # Source: quorate/templates/network.yaml
-# API servers and the nodes' agents reach the operator, also where the namespace lets nothing in by default. It forbids nothing.
+# Allows all ingress to the operator, so that API servers and agents reach it in a namespace that denies ingress by default.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -1705,7 +1804,7 @@ spec:
 
 ---
 # Source: quorate/templates/critical-pods.yaml
-# Some clusters, GKE's among them, take critical pods only in namespaces with a quota for them. This one limits nothing.
+# Some clusters, such as GKE, admit critical pods only in namespaces that have a quota for them. This quota sets no real limit.
 apiVersion: v1
 kind: ResourceQuota
 metadata:
@@ -1725,7 +1824,7 @@ spec:
 
 ---
 # Source: quorate/templates/agent.yaml
-# It has no rights: the operator tells it what it has to know.
+# This account has no permissions. The agents get everything that they need from the operator.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -1755,8 +1854,8 @@ metadata:
 
 ---
 # Source: quorate/templates/serving.yaml
-# What the replicas alone know: the authority that signs what they show, and what the keys of groups are made of. The operator
-# fills it in.
+# Holds the certificate authority that signs the operator's serving certificates, and the secret from which the HMAC keys of
+# groups are derived. The operator generates the contents.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -1771,7 +1870,7 @@ metadata:
 
 ---
 # Source: quorate/templates/agent.yaml
-# Whose token is this? And the volumes of what a node has halted by itself are taken away from it.
+# Lets the operator authenticate the agents' tokens, annotate the CSIDriver, and detach the volumes of a self-fenced pod.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -1811,7 +1910,7 @@ rules:
   resources: [nodes]
   verbs: [get, list, watch]
 - apiGroups: [""]
-  resources: [persistentvolumes] # from which nodes those of a group can be reached
+  resources: [persistentvolumes] # to find out which nodes can reach a group's volumes
   verbs: [get]
 - apiGroups: [quorate.io]
   resources: [nodefences]
@@ -1820,7 +1919,7 @@ rules:
   resources: [nodefences/status]
   verbs: [update]
 - apiGroups: [quorate.io]
-  resources: [nodefences/finalizers] # a fencing Job names its fence as owner
+  resources: [nodefences/finalizers] # a fencing Job has an owner reference to its NodeFence
   verbs: [update]
 - apiGroups: [quorate.io]
   resources: [fencingmethods]
@@ -1829,13 +1928,13 @@ rules:
   resources: [fencingmethods/status]
   verbs: [update]
 - apiGroups: [quorate.io]
-  resources: [resourcegroups] # patch: the finalizer
+  resources: [resourcegroups] # patch: to add and remove the finalizer
   verbs: [get, list, watch, patch]
 - apiGroups: [quorate.io]
   resources: [resourcegroups/status]
   verbs: [update]
 - apiGroups: [quorate.io]
-  resources: [resourcegroups/finalizers] # a record names its group as owner that blocks deletion
+  resources: [resourcegroups/finalizers] # a record has an owner reference to its group with blockOwnerDeletion
   verbs: [update]
 - apiGroups: [quorate.io]
   resources: [relocations]
@@ -1844,31 +1943,31 @@ rules:
   resources: [relocations/status]
   verbs: [update]
 - apiGroups: [""]
-  resources: [pods] # create: only the dry run that makes sure of the gate
+  resources: [pods] # create: only for the dry run that checks the scheduling gate
   verbs: [get, list, watch, create, patch, delete]
 - apiGroups: [""]
-  resources: [pods/status] # a Job waits to hear that its pod on a dead node has failed
+  resources: [pods/status] # to mark a Job's pod on a dead node as failed, so that the Job replaces it
   verbs: [patch]
 - apiGroups: [""]
-  resources: [configmaps] # a record goes with its group, once its finalizer is taken off
+  resources: [configmaps] # no delete: a record is garbage collected with its group, after its finalizer is removed
   verbs: [get, list, watch, create, update]
 - apiGroups: [""]
-  resources: [events] # list: why a workload cannot make its next pod
+  resources: [events] # list: to report why a workload cannot create its next pod
   verbs: [create, list]
 - apiGroups: [apps]
   resources: [statefulsets, deployments, replicasets]
   verbs: [get, list, watch]
 - apiGroups: [apps]
-  resources: [statefulsets/status, deployments/status] # an annotation has their controllers try again
+  resources: [statefulsets/status, deployments/status] # to set an annotation that makes their controllers retry
   verbs: [patch]
 - apiGroups: [batch]
-  resources: [jobs] # list: one whose first pod is refused
+  resources: [jobs] # list: to find a Job whose first pod was rejected
   verbs: [get, list]
 - apiGroups: [batch]
-  resources: [cronjobs] # one that has not run yet has no Job
+  resources: [cronjobs] # to find a CronJob that has not created a Job yet
   verbs: [list]
 - apiGroups: [""]
-  resources: [services, persistentvolumeclaims] # objects that a group waits for; of other kinds see quorate-watched
+  resources: [services, persistentvolumeclaims] # objects that a group references; for other kinds, see quorate-watched
   verbs: [get]
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
@@ -1876,9 +1975,9 @@ rules:
 
 ---
 # Source: quorate/templates/rbac.yaml
-# Remediation objects of other operators: label a ClusterRole that allows get, list, watch, create and delete of their
-# kind, and get of its template, with quorate.io/remediation: "true". Without list and watch no group leaves a node before
-# somebody else reboots it.
+# Aggregates the permissions for the remediation objects of other operators. Add the label quorate.io/remediation: "true" to a
+# ClusterRole that allows get, list, watch, create and delete on the remediation kind, and get on its template kind. Without list
+# and watch, groups cannot leave a node before another operator reboots it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -1891,12 +1990,12 @@ metadata:
     helm.sh/chart: quorate-0.2.0
 aggregationRule:
   clusterRoleSelectors:
-  - matchLabels: {quorate.io/remediation: "true"} # no rules: they are Kubernetes' own, and an upgrade would fight for them
+  - matchLabels: {quorate.io/remediation: "true"} # no rules field: Kubernetes manages it, and an upgrade would cause a conflict
 
 ---
 # Source: quorate/templates/rbac.yaml
-# Objects that groups wait for (spec.resources[].ref), of kinds that the operator may not read by itself: label a
-# ClusterRole that allows get of their kind with quorate.io/watched: "true".
+# Aggregates the permissions for additional kinds that groups reference in spec.resources[].ref. Add the label
+# quorate.io/watched: "true" to a ClusterRole that allows get on the kind.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -1913,7 +2012,7 @@ aggregationRule:
 
 ---
 # Source: quorate/templates/rbac.yaml
-# For people who may say that a node is off (kubectl quorate confirm-stopped), or have one fenced. Bind it to them.
+# Bind this role to users who may confirm that a node is off (kubectl quorate confirm-stopped) or fence a node manually.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -1940,7 +2039,7 @@ rules:
 
 ---
 # Source: quorate/templates/rbac.yaml
-# For people who may move groups by hand, and look at them. Bind it to them in their namespaces.
+# Bind this role, in their namespaces, to users who may view groups and move them with a Relocation.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -2033,7 +2132,7 @@ subjects:
 
 ---
 # Source: quorate/templates/rbac.yaml
-# Heartbeats of the nodes.
+# To read the nodes' heartbeats.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -2052,7 +2151,7 @@ rules:
 
 ---
 # Source: quorate/templates/rbac.yaml
-# Events about objects without a namespace.
+# Events about cluster-scoped objects are stored in the default namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -2071,7 +2170,7 @@ rules:
 
 ---
 # Source: quorate/templates/rbac.yaml
-# Leader election, node and cluster records, fencing Jobs.
+# For leader election, node and cluster records, and fencing Jobs.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -2085,7 +2184,7 @@ metadata:
     helm.sh/chart: quorate-0.2.0
 rules:
 - apiGroups: [coordination.k8s.io]
-  resources: [leases] # update: without it the SDK does not begin, though it only patches
+  resources: [leases] # update: the Java Operator SDK checks for it at startup, although it only patches
   verbs: [get, create, update, patch]
 - apiGroups: [""]
   resources: [configmaps]
@@ -2097,7 +2196,7 @@ rules:
   resources: [jobs]
   verbs: [get, create, delete]
 - apiGroups: [""]
-  resources: [pods] # where a fencing Job waits
+  resources: [pods] # to find the node of a fencing Job's pod
   verbs: [list]
 
 ---
@@ -2215,7 +2314,7 @@ spec:
 
 ---
 # Source: quorate/templates/agent.yaml
-# On each node: it lets the pods of a group run only while most nodes of the group's list agree.
+# The agent on each node lets a group's pods run only while a majority of the group's nodes vote for that node.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -2231,7 +2330,7 @@ spec:
   selector:
     matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: agent}
   updateStrategy:
-    rollingUpdate: {maxSurge: 10%, maxUnavailable: 0} # the new one takes over before the old one ends
+    rollingUpdate: {maxSurge: 10%, maxUnavailable: 0} # the new agent takes over before the old one exits
   template:
     metadata:
       labels:
@@ -2245,16 +2344,16 @@ spec:
       serviceAccountName: quorate-agent
       automountServiceAccountToken: false
       priorityClassName: system-node-critical
-      hostNetwork: true # what connects pods may be down while nodes reach each other
+      hostNetwork: true # voting must keep working if the pod network fails
       dnsPolicy: ClusterFirstWithHostNet
-      hostPID: true # control groups of version 1 can't end what they hold: each process has to be killed
+      hostPID: true # cgroup v1 has no cgroup.kill, so the agent must signal each process
       terminationGracePeriodSeconds: 40
       nodeSelector:
         kubernetes.io/os: linux
       tolerations:
       - operator: Exists
       securityContext:
-        runAsUser: 0 # for control groups, and the kubelet's folder
+        runAsUser: 0 # to write to cgroups and to the kubelet's directory
         runAsGroup: 0
         seLinuxOptions: {type: spc_t}
         seccompProfile: {type: RuntimeDefault}
@@ -2275,15 +2374,15 @@ spec:
         - -XX:AOTCache=/quorate/agent.aot
         - -Xlog:aot*=off,cds*=off
         - -XX:+UnlockDiagnosticVMOptions
-        - -XX:ArchiveRelocationMode=0 # what the cache holds is shared, and not copied
+        - -XX:ArchiveRelocationMode=0 # maps the AOT cache as shared memory instead of copying it
         - -XX:+UseSerialGC
         - -XX:+ExitOnOutOfMemoryError
-        - -XX:-UsePerfData # no file is written elsewhere
+        - -XX:-UsePerfData # the root file system is read-only
         - -XX:TieredStopAtLevel=1
-        - -Xms8m # it grows when it has to
+        - -Xms8m # the heap grows on demand
         - -Xmx24m
-        - -Dio.netty.allocator.type=unpooled # a kubelet asks seldom
-        - -Dio.netty.tmpdir=/quorate # nothing is written there
+        - -Dio.netty.allocator.type=unpooled # CSI calls are rare, so a buffer pool would waste memory
+        - -Dio.netty.tmpdir=/quorate # Netty needs an existing directory, but writes nothing to it
         - --enable-native-access=ALL-UNNAMED
         - --sun-misc-unsafe-memory-access=allow
         - -cp
@@ -2304,7 +2403,9 @@ spec:
           value: /host/cgroup
         - name: QUORATE_LOG_FORMAT
           value: text
-        - name: MALLOC_ARENA_MAX # the C library's, one for each thread otherwise
+        - name: QUORATE_LOG_LEVEL
+          value: info
+        - name: MALLOC_ARENA_MAX # glibc would otherwise create a malloc arena per thread
           value: "1"
         startupProbe:
           exec: {command: [/quorate/runtime/bin/java, -Xint, -XX:+UseSerialGC, -Xmx4m, --version]}
@@ -2323,7 +2424,7 @@ spec:
         - {name: kubelet, mountPath: /var/lib/kubelet}
         - {name: permits, mountPath: /run/quorate}
         - {name: control-groups, mountPath: /host/cgroup}
-      - name: guard # halts what may not run any more, whatever becomes of the agent
+      - name: guard # freezes the cgroups of pods whose permit has expired, even if the agent hangs or crashes
         image: "quorate/operator:0.2.0"
         imagePullPolicy: IfNotPresent
         securityContext:
@@ -2339,11 +2440,11 @@ spec:
         - -XX:AOTCache=/quorate/guard.aot
         - -Xlog:aot*=off,cds*=off
         - -XX:+UnlockDiagnosticVMOptions
-        - -XX:ArchiveRelocationMode=0 # what the cache holds is shared, and not copied
+        - -XX:ArchiveRelocationMode=0 # maps the AOT cache as shared memory instead of copying it
         - -XX:+UseSerialGC
         - -XX:+ExitOnOutOfMemoryError
-        - -XX:-UsePerfData # no file is written elsewhere
-        - -Xint # it does little
+        - -XX:-UsePerfData # the root file system is read-only
+        - -Xint # the guard does too little work to need the JIT compiler
         - -XX:StringTableSize=512
         - -Xms1m
         - -Xmn512k
@@ -2352,6 +2453,9 @@ spec:
         - /quorate/quorate-guard.jar
         - io.quorate.agent.Guard
         args: [/run/quorate, /host/cgroup]
+        env:
+        - name: QUORATE_LOG_LEVEL
+          value: info
         startupProbe:
           exec: {command: [/quorate/runtime/bin/java, -Xint, -XX:+UseSerialGC, -Xmx4m, --version]}
           initialDelaySeconds: 10
@@ -2367,7 +2471,7 @@ spec:
         - {name: permits, mountPath: /run/quorate}
         - {name: control-groups, mountPath: /host/cgroup}
       volumes:
-      - name: home # what the node has promised outlasts its boots
+      - name: home # the node's votes must survive a reboot
         hostPath: {path: /var/lib/quorate, type: DirectoryOrCreate}
       - name: permits
         hostPath: {path: /run/quorate, type: DirectoryOrCreate}
@@ -2379,7 +2483,7 @@ spec:
         projected:
           sources:
           - serviceAccountToken: {audience: quorate, path: token}
-          - configMap: # the operator makes it, and the first agents wait for that
+          - configMap: # created by the operator; the first agents wait until it exists
               name: quorate-agents
               items: [{key: ca.crt, path: ca.crt}]
 
@@ -2418,19 +2522,19 @@ spec:
         runAsGroup: 65532
         seccompProfile: {type: RuntimeDefault}
       volumes:
-      - name: tmp # the JVM writes here
+      - name: tmp # the JVM needs a writable /tmp
         emptyDir: {sizeLimit: 64Mi}
-      topologySpreadConstraints: # the loss of one node must not take every replica
+      topologySpreadConstraints: # the loss of one node must not take down every replica
       - maxSkew: 1
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
         labelSelector:
           matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: operator}
-        matchLabelKeys: [pod-template-hash] # those of an upgrade do not count what they replace
+        matchLabelKeys: [pod-template-hash] # during an upgrade, ignore the pods that are being replaced
       containers:
       - name: operator
         env:
-        - name: JAVA_TOOL_OPTIONS # a thread that ran out of memory is missed by nobody but its groups
+        - name: JAVA_TOOL_OPTIONS # exit when out of memory: otherwise a thread could die and leave its groups unmanaged
           value: -XX:MaxRAMPercentage=60 -XX:+UseSerialGC -XX:+UseStringDeduplication -XX:TieredStopAtLevel=1 -XX:+ExitOnOutOfMemoryError
         - name: QUORATE_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
@@ -2448,6 +2552,8 @@ spec:
           value: "60s"
         - name: QUORATE_LOG_FORMAT
           value: text
+        - name: QUORATE_LOG_LEVEL
+          value: info
         - name: QUORATE_AGENT_PORT
           value: "8443"
         - name: QUORATE_AGENT_LEAVING
@@ -2482,7 +2588,7 @@ spec:
 
 ---
 # Source: quorate/templates/agent.yaml
-# By a volume of this kind a kubelet asks before it starts a pod.
+# The agent is a CSI driver. The kubelet must mount the agent's inline volume before it starts a group's pod.
 apiVersion: storage.k8s.io/v1
 kind: CSIDriver
 metadata:
@@ -2502,8 +2608,8 @@ spec:
 
 ---
 # Source: quorate/templates/admission-gate.yaml
-# The gate is put on by the first policy, or by a webhook (admission-webhook.yaml); the others see to it that it was, and that
-# the operator alone opens it.
+# The first policy, or the webhook in admission-webhook.yaml, adds the scheduling gate to the pods of groups. The other policies
+# verify that the gate was added, and that only the operator removes it.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata:
@@ -2533,20 +2639,20 @@ spec:
   - name: not-bound
     expression: object.spec.?nodeName.orValue('') == ''
   variables:
-  - name: replaced # where the tolerations stand that ours replace
+  - name: replaced # the indexes of the tolerations that Quorate's tolerations replace
     expression: |-
       object.spec.?tolerations.orValue([]).transformList(i, t,
         t.?effect.orValue('') == 'NoExecute' &&
         t.?key.orValue('') in ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'], i)
   mutations:
-  - patchType: ApplyConfiguration # merges by name: a gate of the pod template stays as it is
+  - patchType: ApplyConfiguration # merges by name: the pod template's own gates are kept
     applyConfiguration:
       expression: |-
         Object{spec: Object.spec{
           schedulingGates: [Object.spec.schedulingGates{name: 'quorate.io/quorum'}]
         }}
-  # The first toleration that matches a taint decides: ours go first, and the 300s ones of DefaultTolerationSeconds go.
-  # Entries are taken out one by one: existing ones cannot be a patch's value (1.37).
+  # The first toleration that matches a taint applies, so insert Quorate's first and remove the 300s tolerations that
+  # DefaultTolerationSeconds adds. They are removed one by one, because existing entries cannot be a patch's value (1.37).
   - patchType: JSONPatch
     jsonPatch:
       expression: |-
@@ -2571,7 +2677,7 @@ metadata:
     helm.sh/chart: quorate-0.2.0
 spec:
   failurePolicy: Fail
-  reinvocationPolicy: IfNeeded # containers that others add get it, too
+  reinvocationPolicy: IfNeeded # also mounts the volume in containers that other admission plugins add
   paramKind: {apiVersion: storage.k8s.io/v1, kind: CSIDriver}
   matchConstraints:
     
@@ -2588,9 +2694,9 @@ spec:
   matchConditions:
   - name: not-bound
     expression: object.spec.?nodeName.orValue('') == ''
-  - name: agents-are-there # the operator has heard one: where none is allowed, no pod waits for them
+  - name: agents-are-there # an agent has connected; in a cluster that runs no agents, pods must not wait for one
     expression: params.metadata.?annotations[?'quorate.io/agents'].orValue('') == 'heard'
-  - name: processes-of-the-node # those of a virtual machine are not halted with their control group
+  - name: processes-of-the-node # freezing the cgroup might not stop the processes in a sandbox or virtual machine
     expression: object.spec.?runtimeClassName.orValue('') == '' && object.spec.?os.?name.orValue('linux') == 'linux'
   mutations:
   - patchType: ApplyConfiguration # merges by name
@@ -2635,7 +2741,7 @@ spec:
 
 ---
 # Source: quorate/templates/admission-fences.yaml
-# A NodeFence is evidence: the operator asks for it and writes its result; people give their word in their own name.
+# A NodeFence is evidence, so only the operator may write its status, and users may attest only under their own name.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -2667,22 +2773,22 @@ spec:
   validations:
   - expression: request.?subResource.orValue('') != 'status'
     reason: Forbidden
-    message: "status: only the operator writes what came of a fence"
+    message: "status: only the operator may write the status of a NodeFence"
   - expression: request.operation != 'CREATE' || !has(object.status)
     reason: Forbidden
-    message: "status: only the operator writes what came of a fence; leave it out"
+    message: "status: only the operator may set the status of a NodeFence; remove it from the manifest"
   - expression: request.operation != 'CREATE' || !variables.attested || object.spec.attestation.by == request.userInfo.username
     reason: Forbidden
     messageExpression: >-
-      'spec.attestation.by: must be "' + request.userInfo.username + '", nobody speaks for others; it is "'
+      'spec.attestation.by: must be your own user name "' + request.userInfo.username + '", but is "'
       + object.spec.attestation.by + '"'
-    message: "spec.attestation.by: must be the name of who creates it"
+    message: "spec.attestation.by: must be the name of the user who creates the NodeFence"
   - expression: request.operation != 'CREATE' || !variables.attested || variables.fences.check('attest').allowed()
     reason: Forbidden
-    message: "spec.attestation: needs the verb attest on nodefences.quorate.io, as ClusterRole quorate-attester has it"
+    message: "spec.attestation: requires the verb attest on nodefences.quorate.io, which the ClusterRole quorate-attester grants"
   - expression: request.operation != 'CREATE' || variables.attested || variables.fences.check('fence').allowed()
     reason: Forbidden
-    message: "to have a node fenced needs the verb fence on nodefences.quorate.io, as ClusterRole quorate-attester has it"
+    message: "fencing a node requires the verb fence on nodefences.quorate.io, which the ClusterRole quorate-attester grants"
 
 ---
 # Source: quorate/templates/admission-gate.yaml
@@ -2718,20 +2824,21 @@ spec:
   validations:
   - expression: object.spec.?nodeName.orValue('') == ''
     messageExpression: >-
-      'spec.nodeName: "' + object.spec.nodeName + '" takes a pod of group "' + object.metadata.labels['quorate.io/group']
-      + '" past the gate quorate.io/quorum; leave spec.nodeName out, Quorate picks the node from the group\'s spec.nodes'
-    message: "spec.nodeName takes the pod past the gate quorate.io/quorum; leave it out, Quorate picks the node"
+      'spec.nodeName: "' + object.spec.nodeName + '" would let a pod of group "' + object.metadata.labels['quorate.io/group']
+      + '" bypass the scheduling gate quorate.io/quorum; remove spec.nodeName, because Quorate chooses the node from the group\'s spec.nodes'
+    message: "spec.nodeName would let the pod bypass the scheduling gate quorate.io/quorum; remove it, because Quorate chooses the node"
   - expression: object.spec.?schedulingGates.orValue([]).exists(g, g.name == 'quorate.io/quorum')
     messageExpression: >-
       'spec.schedulingGates: a pod of group "' + object.metadata.labels['quorate.io/group']
-      + '" needs the gate quorate.io/quorum, and quorate-gate did not put it on;'
-      + ' install the chart again, or add the gate to the pod template'
-    message: "spec.schedulingGates: a pod labelled quorate.io/group needs the gate quorate.io/quorum; add it to the pod template"
+      + '" requires the scheduling gate quorate.io/quorum, but quorate-gate did not add it;'
+      + ' reinstall the chart, or add the gate to the pod template'
+    message: "spec.schedulingGates: a pod with the label quorate.io/group requires the scheduling gate quorate.io/quorum; add it to the pod template"
 
 ---
 # Source: quorate/templates/admission-gate.yaml
-# The operator's dry run asks whether the gate is put on. The answer is this refusal: it comes before quotas and webhooks,
-# which would refuse the dry run for reasons of their own and leave the question open.
+# The operator creates a pod as a dry run to check that the gate is added. This policy confirms the gate by denying that pod. It
+# runs before quotas and validating webhooks, which could reject the dry run for unrelated reasons. The operator matches the
+# message text (see GateCheck), so the text must not change.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -2743,7 +2850,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: quorate-0.2.0
 spec:
-  failurePolicy: Ignore # then the dry run itself is the answer
+  failurePolicy: Ignore # if the policy fails, the operator checks the dry run's result instead
   matchConstraints:
     
     namespaceSelector: {}
@@ -2794,14 +2901,14 @@ spec:
   - expression: object.spec.?schedulingGates.orValue([]).exists(g, g.name == 'quorate.io/quorum')
     reason: Forbidden
     messageExpression: >-
-      'spec.schedulingGates: only the operator removes the gate quorate.io/quorum, when the group may run;'
-      + ' see why it waits: kubectl describe rg.quorate.io ' + oldObject.metadata.?labels[?'quorate.io/group'].orValue('')
-    message: "spec.schedulingGates: only the operator removes the gate quorate.io/quorum; see the conditions of the pod's ResourceGroup"
+      'spec.schedulingGates: only the operator may remove the gate quorate.io/quorum, and does so when the group may run;'
+      + ' to see why the pod is waiting, run kubectl describe rg.quorate.io ' + oldObject.metadata.?labels[?'quorate.io/group'].orValue('')
+    message: "spec.schedulingGates: only the operator may remove the gate quorate.io/quorum; see the conditions of the pod's ResourceGroup"
 
 ---
 # Source: quorate/templates/admission-operator.yaml
-# The operator's rights are wider than its needs, for RBAC knows neither a dry run nor a label. So whoever takes its place can
-# make no pod, exchange no image, and write no ConfigMap but records.
+# RBAC cannot limit a permission to dry runs or to labeled objects, so the operator has more permissions than it needs. These
+# policies keep a compromised operator from creating pods, changing images, or writing ConfigMaps other than its records.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -2828,14 +2935,14 @@ spec:
   validations:
   - expression: request.operation != 'CREATE' || request.?dryRun.orValue(false)
     reason: Forbidden
-    message: "Quorate's operator makes no pods, it only rehearses that"
+    message: "the Quorate operator may create pods only as a dry run"
   - expression: >-
       request.operation != 'UPDATE'
       || (object.spec.containers.map(c, c.?image.orValue('')) == oldObject.spec.containers.map(c, c.?image.orValue(''))
       && object.spec.?initContainers.orValue([]).map(c, c.?image.orValue(''))
       == oldObject.spec.?initContainers.orValue([]).map(c, c.?image.orValue('')))
     reason: Forbidden
-    message: "spec.containers: Quorate's operator changes no image"
+    message: "spec.containers: the Quorate operator may not change images"
 
 ---
 # Source: quorate/templates/admission-operator.yaml
@@ -2867,14 +2974,14 @@ spec:
       'quorate.io/record' in object.metadata.?labels.orValue({})
       && (request.operation == 'CREATE' || 'quorate.io/record' in oldObject.metadata.?labels.orValue({}))
     reason: Forbidden
-    message: "metadata.labels: Quorate's operator writes no ConfigMap without quorate.io/record"
+    message: "metadata.labels: the Quorate operator may write only ConfigMaps with the label quorate.io/record"
 
 ---
 # Source: quorate/templates/admission-pods.yaml
-# What marks a pod as an instance of a group, and holds it until it is proven stopped. A write to pods/status can
-# change labels, annotations and finalizers too. A pod that is of no group may be given to one: what runs already is
-# adopted that way, and what cannot be blocks its group instead of running beside it. Until the operator holds it, that can
-# be taken back.
+# These policies protect the labels, annotations and finalizer that tie a pod to its group until it is proven stopped. They also
+# match pods/status, because a status update can change metadata. Adding the group label to a pod without one is allowed: that
+# is how a running pod is adopted, and a pod that cannot be adopted blocks its group instead of running alongside it. The label
+# can be removed again until the operator has added its finalizer.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -2893,7 +3000,7 @@ spec:
     objectSelector:
       matchExpressions:
       - {key: quorate.io/group, operator: Exists}
-      - {key: quorate.io/group, operator: NotIn, values: [""]} # the old or the new pod
+      - {key: quorate.io/group, operator: NotIn, values: [""]} # matches the old or the new pod
     resourceRules:
     - apiGroups: [""]
       apiVersions: [v1]
@@ -2914,7 +3021,7 @@ spec:
     messageExpression: >-
       'metadata.labels: quorate.io/group of an existing pod cannot change from "'
       + oldObject.metadata.?labels[?'quorate.io/group'].orValue('') + '" to "' + object.metadata.?labels[?'quorate.io/group'].orValue('')
-      + '", the pod may be running; change the pod template and delete the pod'
+      + '", because the pod might be running; change the pod template and delete the pod'
     message: "metadata.labels: quorate.io/group of an existing pod cannot change; change the pod template and delete the pod"
   - expression: >-
       !('quorate.io/group' in oldObject.metadata.?labels.orValue({}))
@@ -2925,7 +3032,7 @@ spec:
     messageExpression: >-
       'metadata.labels: quorate.io/resource of an existing pod cannot change from "'
       + oldObject.metadata.?labels[?'quorate.io/resource'].orValue('') + '" to "' + object.metadata.?labels[?'quorate.io/resource'].orValue('')
-      + '", the pod may be running; change the pod template and delete the pod'
+      + '", because the pod might be running; change the pod template and delete the pod'
     message: "metadata.labels: quorate.io/resource of an existing pod cannot change; change the pod template and delete the pod"
 
 ---
@@ -2961,21 +3068,21 @@ spec:
       ["system:serviceaccount:quorate-system:quorate"])
   validations:
   - expression: request.operation != 'CREATE'
-    message: "metadata.finalizers: a new pod cannot carry quorate.io/stop-proof, the operator puts it on; take it out of the manifest or pod template"
+    message: "metadata.finalizers: a new pod must not have quorate.io/stop-proof, because only the operator may add it; remove it from the manifest or pod template"
   - expression: >-
       request.operation != 'UPDATE'
       || 'quorate.io/stop-proof' in oldObject.metadata.?finalizers.orValue([])
     reason: Forbidden
-    message: "metadata.finalizers: only the operator adds quorate.io/stop-proof; take it out of the change"
+    message: "metadata.finalizers: only the operator may add quorate.io/stop-proof; remove it from your change"
   - expression: >-
       request.operation != 'UPDATE'
       || 'quorate.io/stop-proof' in object.metadata.?finalizers.orValue([])
     reason: Forbidden
     messageExpression: >-
-      'metadata.finalizers: only the operator removes quorate.io/stop-proof, once the pod is proven stopped;'
-      + ' see what proof it waits for: status.inDoubt of ResourceGroup '
+      'metadata.finalizers: only the operator may remove quorate.io/stop-proof, and does so when the pod is proven stopped;'
+      + ' for the missing proof, see status.inDoubt of ResourceGroup '
       + oldObject.metadata.?labels[?'quorate.io/group'].orValue('')
-    message: "metadata.finalizers: only the operator removes quorate.io/stop-proof; see status.inDoubt of the pod's ResourceGroup"
+    message: "metadata.finalizers: only the operator may remove quorate.io/stop-proof; see status.inDoubt of the pod's ResourceGroup"
 
 ---
 # Source: quorate/templates/admission-pods.yaml
@@ -3010,42 +3117,42 @@ spec:
       ["system:serviceaccount:quorate-system:quorate"])
   validations:
   - expression: request.operation != 'CREATE' || !('quorate.io/epoch' in object.metadata.?annotations.orValue({}))
-    message: "metadata.annotations: a new pod cannot carry quorate.io/epoch, the operator puts it on; take it out of the manifest or pod template"
+    message: "metadata.annotations: a new pod must not have quorate.io/epoch, because only the operator may set it; remove it from the manifest or pod template"
   - expression: >-
       request.operation != 'UPDATE'
       || object.metadata.?annotations[?'quorate.io/epoch'] == oldObject.metadata.?annotations[?'quorate.io/epoch']
     reason: Forbidden
     messageExpression: >-
-      'metadata.annotations: only the operator changes quorate.io/epoch, here from "'
+      'metadata.annotations: only the operator may change quorate.io/epoch, and this request changes it from "'
       + oldObject.metadata.?annotations[?'quorate.io/epoch'].orValue('') + '" to "'
-      + object.metadata.?annotations[?'quorate.io/epoch'].orValue('') + '"; take it out of the change'
-    message: "metadata.annotations: only the operator changes quorate.io/epoch; take it out of the change"
+      + object.metadata.?annotations[?'quorate.io/epoch'].orValue('') + '"; remove it from your change'
+    message: "metadata.annotations: only the operator may change quorate.io/epoch; remove it from your change"
   - expression: request.operation != 'CREATE' || !('quorate.io/group-uid' in object.metadata.?annotations.orValue({}))
-    message: "metadata.annotations: a new pod cannot carry quorate.io/group-uid, the operator puts it on; take it out of the manifest or pod template"
+    message: "metadata.annotations: a new pod must not have quorate.io/group-uid, because only the operator may set it; remove it from the manifest or pod template"
   - expression: >-
       request.operation != 'UPDATE'
       || object.metadata.?annotations[?'quorate.io/group-uid'] == oldObject.metadata.?annotations[?'quorate.io/group-uid']
     reason: Forbidden
     messageExpression: >-
-      'metadata.annotations: only the operator changes quorate.io/group-uid, here from "'
+      'metadata.annotations: only the operator may change quorate.io/group-uid, and this request changes it from "'
       + oldObject.metadata.?annotations[?'quorate.io/group-uid'].orValue('') + '" to "'
-      + object.metadata.?annotations[?'quorate.io/group-uid'].orValue('') + '"; take it out of the change'
-    message: "metadata.annotations: only the operator changes quorate.io/group-uid; take it out of the change"
+      + object.metadata.?annotations[?'quorate.io/group-uid'].orValue('') + '"; remove it from your change'
+    message: "metadata.annotations: only the operator may change quorate.io/group-uid; remove it from your change"
   - expression: request.operation != 'CREATE' || !('quorate.io/record-uid' in object.metadata.?annotations.orValue({}))
-    message: "metadata.annotations: a new pod cannot carry quorate.io/record-uid, the operator puts it on; take it out of the manifest or pod template"
+    message: "metadata.annotations: a new pod must not have quorate.io/record-uid, because only the operator may set it; remove it from the manifest or pod template"
   - expression: >-
       request.operation != 'UPDATE'
       || object.metadata.?annotations[?'quorate.io/record-uid'] == oldObject.metadata.?annotations[?'quorate.io/record-uid']
     reason: Forbidden
     messageExpression: >-
-      'metadata.annotations: only the operator changes quorate.io/record-uid, here from "'
+      'metadata.annotations: only the operator may change quorate.io/record-uid, and this request changes it from "'
       + oldObject.metadata.?annotations[?'quorate.io/record-uid'].orValue('') + '" to "'
-      + object.metadata.?annotations[?'quorate.io/record-uid'].orValue('') + '"; take it out of the change'
-    message: "metadata.annotations: only the operator changes quorate.io/record-uid; take it out of the change"
+      + object.metadata.?annotations[?'quorate.io/record-uid'].orValue('') + '"; remove it from your change'
+    message: "metadata.annotations: only the operator may change quorate.io/record-uid; remove it from your change"
 
 ---
 # Source: quorate/templates/admission-pods.yaml
-# A Binding writes its labels and annotations over the pod's.
+# The API server copies the labels and annotations of a Binding to the pod, which would bypass the policies above.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -3078,12 +3185,12 @@ spec:
       !['quorate.io/group', 'quorate.io/resource'].exists(l, l in object.metadata.?labels.orValue({}))
       && !['quorate.io/epoch', 'quorate.io/group-uid', 'quorate.io/record-uid'].exists(a, a in object.metadata.?annotations.orValue({}))
     reason: Forbidden
-    message: "metadata: a Binding cannot carry Quorate's labels or annotations, they would replace the pod's; take them out of the Binding"
+    message: "metadata: a Binding must not have Quorate's labels or annotations, because they would overwrite those of the pod; remove them from the Binding"
 
 ---
 # Source: quorate/templates/admission-pods.yaml
-# The pod garbage collector calls a pod Failed because its node is gone or out of service, whatever its containers do.
-# Refused, it stops before its delete, and the pod keeps its kubelet's last word.
+# The pod garbage collector marks a pod as Failed when its node is deleted or out of service, even if its containers still run.
+# If that update is denied, the collector does not delete the pod, and the pod keeps the last status that its kubelet reported.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -3105,7 +3212,7 @@ spec:
       operations: [UPDATE]
       resources: [pods/status]
   matchConditions:
-  - name: pod-garbage-collector # the second name: a controller manager without credentials for each controller
+  - name: pod-garbage-collector # the second name is used by a controller manager without per-controller credentials
     expression: >-
       request.userInfo.username in
       ['system:serviceaccount:kube-system:pod-garbage-collector', 'system:kube-controller-manager']
@@ -3115,13 +3222,13 @@ spec:
   - expression: object.status.?phase == oldObject.status.?phase
     reason: Forbidden
     messageExpression: >-
-      'status.phase: stays "' + oldObject.status.?phase.orValue('') + '", not "' + object.status.?phase.orValue('')
-      + '", until the kubelet reports or Quorate has other proof that the pod stopped; Quorate then deletes it'
-    message: "status.phase: only the kubelet changes it while the pod carries quorate.io/stop-proof; Quorate deletes the pod when it is proven stopped"
+      'status.phase: cannot change from "' + oldObject.status.?phase.orValue('') + '" to "' + object.status.?phase.orValue('')
+      + '" without a report from the kubelet; Quorate deletes the pod when it is proven stopped'
+    message: "status.phase: only the kubelet may change it while the pod has the finalizer quorate.io/stop-proof; Quorate deletes the pod when it is proven stopped"
 
 ---
 # Source: quorate/templates/admission-records.yaml
-# Records are the source of truth: the operator alone writes them, and epochs only grow.
+# Records are the source of truth: only the operator may write them, and epochs never decrease.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -3137,7 +3244,7 @@ spec:
   matchConstraints:
     
     namespaceSelector: {}
-    objectSelector: # the old or the new object has it
+    objectSelector: # matches the old or the new object
       matchExpressions:
       - {key: quorate.io/record, operator: Exists}
     resourceRules:
@@ -3151,7 +3258,7 @@ spec:
       !(request.userInfo.username in
       ["system:serviceaccount:quorate-system:quorate"])
   variables:
-  # The second name of each: a controller manager without credentials for each controller.
+  # The second name in each list is used by a controller manager without per-controller credentials.
   - name: namespaceController
     expression: >-
       request.userInfo.username in
@@ -3163,8 +3270,8 @@ spec:
   validations:
   - expression: request.operation != 'CREATE'
     reason: Forbidden
-    message: "metadata.labels: quorate.io/record marks Quorate's own records, only the operator creates them; leave copies of them out, and take the label off what is yours"
-  # The garbage collector keeps owner references and its own finalizers; without that, deletions hang.
+    message: "metadata.labels: quorate.io/record marks Quorate's records, which only the operator may create; do not copy or restore them, and remove the label from your own ConfigMaps"
+  # The garbage collector must be able to update owner references and its own finalizers, or deletions would hang.
   - expression: >-
       request.operation != 'UPDATE' || (variables.garbageCollector
       && object.?data == oldObject.?data && object.?binaryData == oldObject.?binaryData
@@ -3173,15 +3280,16 @@ spec:
       && oldObject.metadata.?finalizers.orValue([]).all(f,
       !f.startsWith('quorate.io/') || f in object.metadata.?finalizers.orValue([])))
     reason: Forbidden
-    message: "only the operator changes Quorate's records; change the ResourceGroup instead"
-  # A record with a finalizer of the operator's outlives this.
+    message: "only the operator may change Quorate's records; change the ResourceGroup instead"
+  # Even after such a deletion, a record remains until the operator removes its finalizer.
   - expression: request.operation != 'DELETE' || variables.namespaceController || variables.garbageCollector
     reason: Forbidden
-    message: "only the operator deletes Quorate's records, they say what may still be running; delete the ResourceGroup instead"
+    message: "only the operator may delete Quorate's records, because they track which pods might still be running; delete the ResourceGroup instead"
 
 ---
 # Source: quorate/templates/admission-records.yaml
-# Holds for the operator too. A rebuilt record (annotation quorate.io/rebuilt changes) may skip epochs, never go back.
+# This policy also applies to the operator. A rebuilt record (the annotation quorate.io/rebuilt changes) may skip epochs, but
+# must not lower the epoch.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -3213,7 +3321,7 @@ spec:
   variables:
   - name: old
     expression: int(oldObject.data['epoch'])
-  - name: next # -1: no number
+  - name: next # -1 if the value is not a number
     expression: >-
       object.?data[?'epoch'].orValue('').matches('^[0-9]{1,18}$') ? int(object.data['epoch']) : -1
   - name: rebuilt
@@ -3223,9 +3331,9 @@ spec:
   - expression: >-
       variables.rebuilt ? variables.next >= variables.old : variables.next in [variables.old, variables.old + 1]
     messageExpression: >-
-      'data.epoch: "' + object.?data[?'epoch'].orValue('') + '" after "' + oldObject.data['epoch']
-      + '"; an epoch stays or grows by one, and only a rebuilt record may skip some'
-    message: "data.epoch: an epoch stays or grows by one, and only a rebuilt record may skip some"
+      'data.epoch: "' + object.?data[?'epoch'].orValue('') + '" cannot follow "' + oldObject.data['epoch']
+      + '"; the epoch must stay the same or increase by one, and only a rebuilt record may skip epochs'
+    message: "data.epoch: the epoch must stay the same or increase by one, and only a rebuilt record may skip epochs"
 
 ---
 # Source: quorate/templates/admission-fences.yaml

@@ -1,104 +1,121 @@
-# One installation a cluster: the policies and the CRD are cluster-wide and have fixed names.
+# Install this chart only once per cluster: its admission policies and CRDs are cluster-scoped and have fixed names.
 
 operator:
-  # false: everything but the Deployment, for an operator that runs outside the cluster under the same service account.
+  # If false, the chart installs everything except the Deployment. Use this for an operator that runs outside the cluster
+  # under the same service account.
   enabled: true
-  # One replica leads, the others wait.
+  # One replica is the leader, and the others are on standby.
   replicas: 2
+  # The agents use the same image.
   image:
     repository: quorate/operator
-    # Empty: the chart's appVersion.
+    # Defaults to the chart's appVersion.
     tag: ""
     pullPolicy: IfNotPresent
   imagePullSecrets: []
-  # Name of the Lease by which the replicas elect their leader, in the release's namespace.
+  # The name of the Lease for leader election, in the release's namespace.
   leaseName: quorate
-  # A node counts as down when its Lease has been silent this long. Kubelets renew every 10s, and under load some seconds
-  # later: at 12s, the least that is permitted, one that is 2s late is lost, and fenced if a group runs there.
-  # Below 15s, of many nodes that are cut off at once the first can count as lost before the others are late.
-  # The longer of this and a group's failover.gracePeriod counts, which is 20s if not said: to fail over sooner, lower both.
+  # A node counts as down when its Lease has not been renewed for this long. Kubelets renew every 10s, and a few seconds later
+  # under load. At the minimum of 12s, a node that is 2s late counts as lost, and is fenced if a group runs there.
+  # Below 15s, if many nodes are disconnected at once, the first can count as lost before Quorate detects the mass failure.
+  # The longer of this value and a group's failover.gracePeriod (20s by default) applies, so lower both to fail over sooner.
+  # A group with agents usually leaves a dead node earlier: see agent.hold.
   nodeDownAfter: 20s
-  # When most nodes (of five or more) fall silent at once, that is more often the network than their end: nothing is
-  # deleted, fenced or stopped for it until it has lasted this much longer. So it is with nodes that are not heard of
-  # after the API server was away, or the operator: kubelets take up to 50s to come back. 0s: believed at once.
+  # If most nodes of a cluster with five or more stop sending heartbeats at once, a network failure is the likely cause. Quorate
+  # then waits this much longer before it deletes, fences or stops anything. The delay also applies to nodes that have sent no
+  # heartbeat since an outage of the API server or the operator, because kubelets take up to 50s to reconnect. 0s disables it.
   massSilenceDelay: 60s
-  # Under which names kubelets write the status of pods: only their word proves that one has stopped. The second is that of
-  # k3s, the third of MicroK8s. kubectl get pod NAME -o yaml --show-managed-fields tells yours: the manager of phase.
+  # The field manager names under which kubelets write pod status. Only a status written by a kubelet proves that a pod has
+  # stopped. k3s uses the second name, and MicroK8s the third. To find yours, run
+  # kubectl get pod NAME -o yaml --show-managed-fields, and look for the manager of status.phase.
   kubeletManagers: [kubelet, k3s, kubelite]
-  # text, or json for a collector of logs.
+  # text, or json for one JSON object per line. The agents use the same format.
   logFormat: text
+  # debug, info, warn or error.
+  logLevel: info
   resources:
     requests: {cpu: 100m, memory: 192Mi}
     limits: {memory: 512Mi}
-  # Workloads depend on it to start anywhere: it goes before them.
+  # No group can start without the operator, so the operator must be scheduled before the workloads.
   priorityClassName: system-cluster-critical
   nodeSelector: {}
   tolerations: []
 
 fencing:
-  # Where many nodes of one zone are lost together, so many of its nodes may be fenced within a minute, in percent; two
-  # at least. Those with the highest priority come first. 100: all at once.
+  # The percentage of a zone's nodes that Quorate may fence per minute; two nodes are always allowed. Nodes that block the groups
+  # with the highest priority are fenced first. 100 removes the limit.
   share: 30
-  # Lets FencingMethods with outOfService: AfterFence declare a fenced node out of service, so that its volumes detach at
-  # once. The operator may then patch Nodes, and list pods and VolumeAttachments of the whole cluster.
+  # Allows a FencingMethod with outOfService: AfterFence to set the out-of-service taint on a fenced node, so that its volumes
+  # detach immediately. This lets the operator patch Nodes, and list pods and VolumeAttachments in the whole cluster.
   outOfService: false
 
-# An agent on each node: a group runs there only while most nodes of its list agree. So it leaves a dead node without a fencing
-# device, is halted where its node is cut off, and starts after a power cut only when most of them are back. docs/agents.md tells
-# what agents need, and what it rests on.
+# A DaemonSet runs an agent on each node. A group then runs on a node only while a majority of the group's nodes vote for it. The
+# group can fail over without a fencing device, its cgroup is frozen if its node is cut off, and after a power failure it starts
+# only when most of its nodes are back. See docs/agents.md for the requirements and assumptions.
 agent:
   enabled: true
-  # true: new pods do not wait for agents any more. So begin before you take agents away: a kubelet can't remove a pod that has
-  # waited for an agent when that is gone.
+  # If true, new pods do not get the agent's CSI volume and run without votes. Set this, and recreate the pods of all groups,
+  # before you disable the agents: the kubelet cannot remove a pod with that volume after the agent is gone.
   leaving: false
-  # How long a node that has lost the others still runs its groups; from 3s to 30s.
+  # How long a node that has lost contact with the other nodes keeps running its groups, from 3s to 30s.
   hold: 8s
-  # UDP, between nodes: firewalls have to let it through.
+  # The UDP port on which agents vote. Firewalls must allow it between the nodes.
   port: 7412
-  # What the node has promised, on its disk. It stays where it was when the agents came.
+  # The host directory in which each agent persists its votes. Do not change it after the agents are installed.
   folder: /var/lib/quorate
-  # The kubelet's --root-dir, for example /data/kubelet; empty: where Kubernetes, k0s or MicroK8s have it.
+  # The kubelet's --root-dir, for example /data/kubelet. If empty, the chart uses the default of Kubernetes, k0s or MicroK8s.
   kubeletFolder: ""
-  # For an operator outside the cluster, which has no agents without it: where they reach it, for example https://192.0.2.10:8443.
+  # The URL at which the agents reach an operator that runs outside the cluster, for example https://192.0.2.10:8443. With
+  # operator.enabled: false, the agents are installed only if this is set.
   operatorURL: ""
+  # The log level of the agent and the guard: debug, info, warn or error.
+  logLevel: info
   resources:
     requests: {cpu: 20m, memory: 112Mi}
     limits: {memory: 256Mi}
+  # The guard is a second container that freezes the cgroups of pods without votes, even if the agent hangs.
   guardResources:
     requests: {cpu: 10m, memory: 48Mi}
     limits: {memory: 96Mi}
-  # On a node without an agent no pod of a group starts.
+  # The pods of groups do not start on a node without an agent.
   nodeSelector: {}
   tolerations: [{operator: Exists}]
 
+networkPolicy:
+  # Creates a NetworkPolicy that allows all ingress to the operator's pods, on every port, so that agents and API servers reach
+  # the operator in a namespace that denies ingress by default. If you disable it in such a namespace, allow TCP 8443 from the
+  # nodes (agents), 10250 from the API servers (webhook) and 8080 from Prometheus (metrics) in a policy of your own.
+  enabled: true
+
 serviceAccount:
-  # The only account that opens the gate and writes the records.
+  # The operator's service account. Only this account may remove the scheduling gate and write Quorate's records.
   name: quorate
 
-# Namespaces whose groups, pods and records the operator looks after; empty: all. With a list, rights and policies
-# hold in these namespaces (and, for records, in the release's own) and nowhere else. Before you take one off the list, take
-# its groups out of Quorate, as before uninstalling: nothing would keep a second instance from starting there.
+# The namespaces in which the operator manages groups; empty means all. With a list, the RBAC rules and admission policies apply
+# only in these namespaces and, for records, in the release's namespace. Before you remove a namespace from the list, remove its
+# workloads from Quorate as you would before uninstalling, because nothing would prevent a second instance there.
 watchNamespaces: []
 
 admission:
-  # What puts new pods of groups behind the gate: Policy (needs Kubernetes 1.36), or Webhook: the operator does, and while
-  # none of its replicas runs, no such pod is created. Auto: the policy where the cluster is new enough, else the webhook.
+  # What adds the scheduling gate to new pods of groups. Policy: a MutatingAdmissionPolicy, which requires Kubernetes 1.36.
+  # Webhook: the operator; while no replica is running, these pods cannot be created. Auto: Policy if the cluster supports it,
+  # otherwise Webhook.
   gate: Auto
-  # For an operator outside the cluster: where API servers reach its webhook, for example https://192.0.2.10:10250. Start it
-  # with QUORATE_WEBHOOK_PORT=10250, the port of this address.
+  # The URL at which the API servers reach the webhook of an operator that runs outside the cluster, for example
+  # https://192.0.2.10:10250. Start that operator with QUORATE_WEBHOOK_PORT set to the same port.
   webhookURL: ""
-  # Break-glass: user names that no policy holds back. Members of system:masters are not exempt by themselves.
-  # Example: ["alice@example.com"]. Empty the list again afterwards.
+  # For emergencies: user names that are exempt from Quorate's admission policies, for example ["alice@example.com"]. Members of
+  # system:masters are not exempt automatically. Empty the list again afterwards.
   exemptUsers: []
 
 monitoring:
-  # A PodMonitor and a PrometheusRule, for clusters with prometheus-operator: docs/monitoring.md.
+  # Creates a PodMonitor and a PrometheusRule, for clusters with prometheus-operator. See docs/monitoring.md.
   enabled: false
-  # By which your Prometheus selects them; that of kube-prometheus-stack wants {release: NAME-OF-ITS-RELEASE}.
+  # The labels by which your Prometheus selects these objects. kube-prometheus-stack expects {release: NAME-OF-ITS-RELEASE}.
   labels: {}
-  # Between two scrapes, up to 120s.
+  # The scrape interval, up to 120s.
   interval: 30s
-  # Where alerts say that the runbook is: the address under which your people read docs/runbook.md.
+  # The URL at which your team reads docs/runbook.md. The alerts link to it.
   runbook: docs/runbook.md
-  # A ConfigMap with the dashboard, for Grafana's sidecar (label grafana_dashboard).
+  # Creates a ConfigMap with the dashboard for Grafana's sidecar (label grafana_dashboard).
   dashboard: false

@@ -29,8 +29,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical, namespace: shop, group: db, reason: FenceNeeded}
       exp_annotations:
-        summary: Group shop/db needs a person (FenceNeeded)
-        description: "The message of Stalled names the commands that help: kubectl describe rg -n shop db"
+        summary: Group shop/db needs manual intervention (FenceNeeded)
+        description: "The message of the Stalled condition includes the commands to run: kubectl describe rg -n shop db"
         runbook_url: docs/runbook.md#stalled-is-true
 
 - name: another operator takes over, and what was wrong still is

@@ -42,60 +42,66 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: 'A request by hand: a group is to be on a node, or not on one,
-          for a time.'
+        description: A Relocation moves a ResourceGroup to a node, or away from a
+          node, until a given time.
         properties:
           apiVersion:
-            description: quorate.io/v1alpha1
+            description: 'The API version of this object: quorate.io/v1alpha1.'
             type: string
           kind:
-            description: Relocation
+            description: 'The kind of this object: Relocation.'
             type: string
           metadata:
             type: object
           spec:
-            description: What is asked; it never changes. Delete the request to end
-              the stay.
+            description: The requested move. It is immutable. To end it early, delete
+              the Relocation.
             properties:
               awayFrom:
-                description: The owner on which the group is not to be.
+                description: The owner that the group must leave. Set exactly one
+                  of to and awayFrom.
                 maxLength: 240
                 type: string
                 x-kubernetes-validations:
-                - message: 'a node''s name as kubectl get nodes shows it, such as
-                    worker-1: lower case letters, digits, ''-'' and ''.'''
+                - message: must be a node name as kubectl get nodes shows it, such
+                    as worker-1, and contain only lowercase letters, digits, '-' and
+                    '.'
                   rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
               group:
-                description: Name of the ResourceGroup, in the same namespace.
+                description: The name of a ResourceGroup in the same namespace.
                 maxLength: 63
                 type: string
                 x-kubernetes-validations:
-                - message: 'the name of a ResourceGroup of the same namespace, such
-                    as orders-db: lower case letters, digits, ''-'' and ''.'''
+                - message: must be the name of a ResourceGroup in the same namespace,
+                    such as orders-db, and contain only lowercase letters, digits,
+                    '-' and '.'
                   rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
               to:
-                description: The owner on which the group is to be.
+                description: The owner to which the group must move. Set exactly one
+                  of to and awayFrom.
                 maxLength: 240
                 type: string
                 x-kubernetes-validations:
-                - message: 'a node''s name as kubectl get nodes shows it, such as
-                    worker-1: lower case letters, digits, ''-'' and ''.'''
+                - message: must be a node name as kubectl get nodes shows it, such
+                    as worker-1, and contain only lowercase letters, digits, '-' and
+                    '.'
                   rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
               ttlSecondsAfterFinished:
                 default: 86400
-                description: 'How long the request is kept after its end: 0 to 31536000
-                  seconds; a day if not said.'
+                description: 'How long the Relocation is kept after it ends, in seconds:
+                  0 to 31536000. Defaults to one day.'
                 maximum: 31536000
                 minimum: 0
                 type: integer
               until:
-                description: A time such as 2026-11-23T06:00:00Z. Moved by then, the
-                  group stays until then, and afterwards its spec rules again. Not
-                  moved by then, the request has expired.
+                description: The time at which the Relocation ends, for example 2026-11-23T06:00:00Z.
+                  A group that has moved stays until this time, and then follows its
+                  own spec again. If the group has not moved by this time, the Relocation
+                  expires.
                 maxLength: 40
                 type: string
                 x-kubernetes-validations:
-                - message: 'spec.until: a time such as 2026-11-23T06:00:00Z'
+                - message: 'spec.until: must be an RFC 3339 time, such as 2026-11-23T06:00:00Z'
                   rule: self.matches(r'^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-](0[0-9]|1[0-4]):[0-5][0-9])$')
                     && timestamp(self) > timestamp('2000-01-01T00:00:00Z')
             required:
@@ -103,9 +109,9 @@ spec:
             - until
             type: object
             x-kubernetes-validations:
-            - message: 'spec: what was asked does not change; create another Relocation'
+            - message: 'spec: is immutable; create a new Relocation'
               rule: self == oldSelf
-            - message: 'spec: exactly one of to and awayFrom'
+            - message: 'spec: must set exactly one of to and awayFrom'
               rule: has(self.to) != has(self.awayFrom)
           status:
             default:
@@ -113,46 +119,52 @@ spec:
               - type: Complete
                 status: Unknown
                 reason: Pending
-                message: no operator has looked at it yet; if that lasts, see whether
-                  Quorate's operator runs, and whether it watches this namespace
+                message: No operator has reconciled this object yet. If this persists,
+                  check that the Quorate operator is running and that it watches this
+                  namespace.
                 lastTransitionTime: "1970-01-01T00:00:00Z"
               - type: Reconciling
                 status: "True"
                 reason: Pending
-                message: no operator has looked at it yet; if that lasts, see whether
-                  Quorate's operator runs, and whether it watches this namespace
+                message: No operator has reconciled this object yet. If this persists,
+                  check that the Quorate operator is running and that it watches this
+                  namespace.
                 lastTransitionTime: "1970-01-01T00:00:00Z"
-            description: Written by the operator alone.
+            description: The observed state. Only the operator writes it.
             properties:
               completionTime:
-                description: When it ended; it is deleted ttlSecondsAfterFinished
-                  later.
+                description: The time at which the Relocation ended. It is deleted
+                  ttlSecondsAfterFinished later.
                 type: string
               conditions:
-                description: 'Accepted; Moved: the group is as asked; Complete: the
-                  request has ended (StayEnded, Expired, Refused). Reconciling while
-                  it waits, and Stalled when it has failed, are for tools.'
+                description: 'Accepted: the operator has accepted the request. Moved:
+                  the group is placed as requested. Complete: the Relocation has ended,
+                  with reason StayEnded, Expired or Refused. For deployment tools,
+                  Reconciling is set while the Relocation waits, and Stalled if it
+                  has failed.'
                 items:
                   properties:
                     lastTransitionTime:
-                      description: When its status changed last.
+                      description: The time at which the status last changed.
                       type: string
                     message:
-                      description: Why, and what would help, for people.
+                      description: A human-readable explanation, with a remedy if
+                        there is one.
                       type: string
                     observedGeneration:
-                      description: Generation of the spec that it speaks of.
+                      description: The generation of the spec on which the condition
+                        is based.
                       maximum: 999999999999999
                       minimum: 0
                       type: integer
                     reason:
-                      description: Why, in one word, for tools.
+                      description: The machine-readable reason for the status.
                       type: string
                     status:
-                      description: True, False or Unknown.
+                      description: 'The status of the condition: True, False or Unknown.'
                       type: string
                     type:
-                      description: What is told of.
+                      description: The type of the condition.
                       type: string
                   required:
                   - type
@@ -166,12 +178,13 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: Generation of the spec that this status speaks of.
+                description: The generation of the spec on which this status is based.
                 maximum: 999999999999999
                 minimum: 0
                 type: integer
               startTime:
-                description: When the operator took it up.
+                description: The time at which the operator started to process the
+                  Relocation.
                 type: string
             type: object
         required:

@@ -53,42 +53,44 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: 'One highly available application: on which nodes it may run,
-          and what it needs of them.'
+        description: A ResourceGroup runs at most one instance of a workload on one
+          of the listed nodes, and moves it to another one when that node is lost.
         properties:
           apiVersion:
-            description: quorate.io/v1alpha1
+            description: 'The API version of this object: quorate.io/v1alpha1.'
             type: string
           kind:
-            description: ResourceGroup
+            description: 'The kind of this object: ResourceGroup.'
             type: string
           metadata:
             type: object
           spec:
-            description: What is wanted; the smallest useful group is a list of nodes
-              and nothing more.
+            description: The desired behavior of the group. Only nodes is required.
             properties:
               constraints:
-                description: What it asks of other groups of its namespace.
+                description: Ordering and placement constraints relative to other
+                  groups in the same namespace.
                 properties:
                   differentNode:
-                    description: Groups that this one is not to be on a node with;
-                      if they are, the one of lower priority leaves.
+                    description: Groups with which this group must not share a node.
+                      If two such groups share a node anyway, the one with the lower
+                      priority leaves.
                     items:
                       properties:
                         group:
-                          description: Name of a ResourceGroup in the same namespace.
+                          description: The name of a ResourceGroup in the same namespace.
                           maxLength: 63
                           type: string
                           x-kubernetes-validations:
-                          - message: 'the name of a ResourceGroup of the same namespace,
-                              such as orders-db: lower case letters, digits, ''-''
-                              and ''.'''
+                          - message: must be the name of a ResourceGroup in the same
+                              namespace, such as orders-db, and contain only lowercase
+                              letters, digits, '-' and '.'
                             rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         strength:
                           default: Required
-                          description: 'Required: rather not at all than otherwise.
-                            Preferred: if an owner can have it so.'
+                          description: 'Required: the group does not start on a node
+                            that violates the constraint. Preferred: nodes that satisfy
+                            the constraint are tried first.'
                           enum:
                           - Preferred
                           - Required
@@ -101,26 +103,27 @@ spec:
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
                     - message: 'spec.constraints.differentNode: each group may be
-                        named once; remove the double'
+                        named only once; remove the duplicate'
                       rule: self.all(c, self.exists_one(d, d.group == c.group))
                   sameNode:
-                    description: Groups whose node this one is to be on; it follows
-                      them.
+                    description: Groups on whose node this group runs. This group
+                      follows them when they move.
                     items:
                       properties:
                         group:
-                          description: Name of a ResourceGroup in the same namespace.
+                          description: The name of a ResourceGroup in the same namespace.
                           maxLength: 63
                           type: string
                           x-kubernetes-validations:
-                          - message: 'the name of a ResourceGroup of the same namespace,
-                              such as orders-db: lower case letters, digits, ''-''
-                              and ''.'''
+                          - message: must be the name of a ResourceGroup in the same
+                              namespace, such as orders-db, and contain only lowercase
+                              letters, digits, '-' and '.'
                             rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                         strength:
                           default: Required
-                          description: 'Required: rather not at all than otherwise.
-                            Preferred: if an owner can have it so.'
+                          description: 'Required: the group does not start on a node
+                            that violates the constraint. Preferred: nodes that satisfy
+                            the constraint are tried first.'
                           enum:
                           - Preferred
                           - Required
@@ -133,21 +136,21 @@ spec:
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
                     - message: 'spec.constraints.sameNode: each group may be named
-                        once; remove the double'
+                        only once; remove the duplicate'
                       rule: self.all(c, self.exists_one(d, d.group == c.group))
                   startAfter:
                     description: Groups that must be active and ready before this
-                      one starts; it is not stopped when they are.
+                      group starts. This group keeps running if they stop later.
                     items:
                       properties:
                         group:
-                          description: Name of a ResourceGroup in the same namespace.
+                          description: The name of a ResourceGroup in the same namespace.
                           maxLength: 63
                           type: string
                           x-kubernetes-validations:
-                          - message: 'the name of a ResourceGroup of the same namespace,
-                              such as orders-db: lower case letters, digits, ''-''
-                              and ''.'''
+                          - message: must be the name of a ResourceGroup in the same
+                              namespace, such as orders-db, and contain only lowercase
+                              letters, digits, '-' and '.'
                             rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                       required:
                       - group
@@ -157,65 +160,71 @@ spec:
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
                     - message: 'spec.constraints.startAfter: each group may be named
-                        once; remove the double'
+                        only once; remove the duplicate'
                       rule: self.all(c, self.exists_one(d, d.group == c.group))
                 type: object
                 x-kubernetes-validations:
-                - message: 'spec.constraints: a group is named by sameNode and by
-                    differentNode; take it out of one of them'
+                - message: 'spec.constraints: a group must not be in both sameNode
+                    and differentNode; remove it from one of them'
                   rule: '!has(self.sameNode) || !has(self.differentNode) || self.sameNode.all(s,
                     self.differentNode.all(d, d.group != s.group))'
               failback:
                 default:
                   policy: Never
                   soakTime: 0s
-                description: Whether the group goes back to an earlier owner.
+                description: Whether the group moves back to a preferred owner after
+                  a failover.
                 properties:
                   policy:
                     default: Never
-                    description: 'Never: it stays where it is. Automatic: it goes
-                      back to the first owner in order that can run it; with failover
-                      LeastLoaded only to the home node.'
+                    description: 'Never: the group stays on its new node after a failover.
+                      Automatic: the group moves back to the first eligible owner
+                      in spec.nodes; with the failover policy LeastLoaded, only to
+                      the home node.'
                     enum:
                     - Automatic
                     - Never
                     type: string
                   soakTime:
                     default: 0s
-                    description: 'With Automatic: how long that owner has been up
-                      before: 0s to 168h.'
+                    description: 'How long the preferred owner must have been up before
+                      the group moves back: 0s to 168h. Requires the policy Automatic.'
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:
-                    - message: 'spec.failback.soakTime: from 0s to 168h, such as 20s
-                        or 1m30s'
+                    - message: 'spec.failback.soakTime: must be a duration from 0s
+                        to 168h, such as 20s or 1m30s'
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('0s') && duration(self) <= duration('168h')
                   window:
-                    description: 'With Automatic: only inside this calendar window.'
+                    description: The recurring time window in which the group may
+                      move back. If unset, it may move back at any time. Requires
+                      the policy Automatic.
                     properties:
                       duration:
-                        description: 'How long it stays open: 1m to 168h.'
+                        description: 'How long the window stays open: 1m to 168h.'
                         maxLength: 16
                         type: string
                         x-kubernetes-validations:
-                        - message: 'spec.failback.window.duration: from 1m to 168h,
-                            such as 10m or 1h30m'
+                        - message: 'spec.failback.window.duration: must be a duration
+                            from 1m to 168h, such as 10m or 1h30m'
                           rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$')
                             && duration(self) >= duration('1m') && duration(self)
                             <= duration('168h')
                       schedule:
-                        description: 'When it opens, as in a CronJob: 0 2 * * 6, or
-                          a macro such as @weekly.'
+                        description: When the window opens, in the syntax of a CronJob
+                          schedule, for example 0 2 * * 6 or @weekly.
                         maxLength: 100
                         type: string
                         x-kubernetes-validations:
-                        - message: 'spec.failback.window.schedule: five fields as
-                            in a CronJob, such as 0 2 * * 6, or @daily'
+                        - message: 'spec.failback.window.schedule: must have five
+                            fields as in a CronJob, such as 0 2 * * 6, or be a macro
+                            such as @daily'
                           rule: self.matches(r'^(@[a-z]{5,}|\S+( +\S+){4})$')
                       timeZone:
                         default: UTC
-                        description: 'Of the schedule, by its IANA name: Europe/Berlin.'
+                        description: The IANA name of the schedule's time zone, for
+                          example Europe/Berlin.
                         maxLength: 64
                         minLength: 1
                         type: string
@@ -225,49 +234,52 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: 'spec.failback.window: only with policy Automatic; set
-                    it, or take the window out'
+                - message: 'spec.failback.window: requires policy Automatic; set that
+                    policy or remove the window'
                   rule: (has(self.policy) && self.policy == 'Automatic') || !has(self.window)
-                - message: 'spec.failback.soakTime: only with policy Automatic; set
-                    it, or take the soak time out'
+                - message: 'spec.failback.soakTime: requires policy Automatic; set
+                    that policy or remove soakTime'
                   rule: (has(self.policy) && self.policy == 'Automatic') || !has(self.soakTime)
                     || !self.soakTime.matches('[1-9]')
               failover:
                 default:
                   policy: NextInOrder
                   gracePeriod: 20s
-                description: When the group leaves a node.
+                description: When the group leaves a node, and where it moves.
                 properties:
                   applicationFailures:
-                    description: 'Failures of the application after which the group
-                      leaves a node; absent: they alone never move it.'
+                    description: Moves the group to another owner after repeated application
+                      failures. If unset, application failures alone never move the
+                      group.
                     properties:
                       avoidFor:
                         default: 30m
-                        description: 'How long the node is avoided afterwards: 1m
-                          to 168h.'
+                        description: 'How long the group avoids the node after it
+                          has reached the limit: 1m to 168h.'
                         maxLength: 16
                         type: string
                         x-kubernetes-validations:
-                        - message: 'spec.failover.applicationFailures.avoidFor: from
-                            1m to 168h, such as 10m or 1h30m'
+                        - message: 'spec.failover.applicationFailures.avoidFor: must
+                            be a duration from 1m to 168h, such as 10m or 1h30m'
                           rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$')
                             && duration(self) >= duration('1m') && duration(self)
                             <= duration('168h')
                       limit:
-                        description: 'Failures after which the node is left: 1 to
-                          100.'
+                        description: 'The number of failures (container restarts and
+                          terminated pods) after which the group leaves the node:
+                          1 to 100.'
                         maximum: 100
                         minimum: 1
                         type: integer
                       window:
                         default: 10m
-                        description: 'How long each of them counts: 1m to 24h.'
+                        description: 'How long each failure counts toward the limit:
+                          1m to 24h.'
                         maxLength: 16
                         type: string
                         x-kubernetes-validations:
-                        - message: 'spec.failover.applicationFailures.window: from
-                            1m to 24h, such as 10m or 1h30m'
+                        - message: 'spec.failover.applicationFailures.window: must
+                            be a duration from 1m to 24h, such as 10m or 1h30m'
                           rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$')
                             && duration(self) >= duration('1m') && duration(self)
                             <= duration('24h')
@@ -276,33 +288,36 @@ spec:
                     type: object
                   gracePeriod:
                     default: 20s
-                    description: 'How long a node is silent before the group believes
-                      in its loss: 12s to 1h, e.g. 20s or 1m30s. The operator''s own
-                      setting is the lower limit.'
+                    description: 'How long a node must miss its heartbeats, or be
+                      not Ready, before the group treats it as lost: 12s to 1h, for
+                      example 20s or 1m30s. The chart value operator.nodeDownAfter
+                      is the lower limit. If this is 20s or less, a group with agents
+                      leaves a node earlier, as soon as the node has lost its votes.'
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:
-                    - message: 'spec.failover.gracePeriod: from 12s to 1h, such as
-                        20s or 1m30s; a kubelet renews its Lease every 10s'
+                    - message: 'spec.failover.gracePeriod: must be a duration from
+                        12s to 1h, such as 20s or 1m30s, because a kubelet renews
+                        its Lease every 10s'
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('12s') && duration(self) <= duration('1h')
                   notReadyFor:
-                    description: 'How long an instance that was ready may be not ready,
-                      from 10s to 24h; then the group moves to the next owner, if
-                      there is one. Absent: as long as it takes.'
+                    description: 'How long an instance that has been ready may be
+                      not ready before the group moves to the next eligible owner:
+                      10s to 24h. If unset, the group does not move for this reason.'
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:
-                    - message: 'spec.failover.notReadyFor: from 10s to 24h, such as
-                        20s or 1m30s'
+                    - message: 'spec.failover.notReadyFor: must be a duration from
+                        10s to 24h, such as 20s or 1m30s'
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('10s') && duration(self) <= duration('24h')
                   policy:
                     default: NextInOrder
-                    description: 'NextInOrder: to the next owner in order that can
-                      take over. LeastLoaded: to the one of whose CPU or memory, whichever
-                      is scarcer, other pods request least. Never: the group waits
-                      for its node.'
+                    description: 'NextInOrder: the group moves to the first eligible
+                      owner in spec.nodes. LeastLoaded: it moves to the owner on which
+                      other pods request the smallest share of CPU or memory, whichever
+                      is scarcer there. Never: it waits for its node to return.'
                     enum:
                     - LeastLoaded
                     - Never
@@ -312,22 +327,27 @@ spec:
               fencing:
                 default:
                   stopTimeout: 30s
-                description: What proves that a former instance has stopped.
+                description: What proves that a previous instance has stopped.
                 properties:
                   evidence:
-                    description: 'Evidence accepted beyond StopProof (the kubelet''s
-                      own report) and NeverBound, which always count. NodeFenced:
-                      a FencingMethod has switched the node off. OutOfService: an
-                      administrator set the taint node.kubernetes.io/out-of-service
-                      while the node was silent. Attested: a person said so with kubectl
-                      quorate confirm-stopped. NodeDeleted: the Node object is gone;
-                      only where machines are deleted before their nodes, for kubectl
-                      delete node looks the same. SelfFenced: its node has halted
-                      it by itself, because the agents of the group''s other nodes
-                      withhold their votes; that rests on clocks, and on a machine
-                      that is not paused. Unfenced, alone: two may run. Empty: none.
-                      Absent: NodeFenced, OutOfService, Attested, and SelfFenced unless
-                      another node can write to a volume of the pod.'
+                    description: 'The evidence that the group accepts in addition
+                      to StopProof (the kubelet reports that the pod has stopped)
+                      and NeverBound (the pod never had a node), which always count.
+                      NodeFenced: a FencingMethod has powered the node off. OutOfService:
+                      an administrator set the taint node.kubernetes.io/out-of-service
+                      while the node sent no heartbeats. Attested: an administrator
+                      ran kubectl quorate confirm-stopped. NodeDeleted: the Node object
+                      was deleted; use this only if machines are always deleted before
+                      their Node objects, because kubectl delete node looks the same.
+                      SelfFenced: the node''s agent has frozen the pod''s cgroup,
+                      because the agents on the other owners no longer vote for it;
+                      this assumes that clocks run at about the same rate and that
+                      the machine is not paused. Unfenced: no proof is required and
+                      two instances can run at the same time; it must be the only
+                      entry. An empty list accepts no additional evidence. If unset,
+                      the group accepts NodeFenced, OutOfService and Attested, and
+                      also SelfFenced unless another node can write to one of the
+                      pod''s volumes.'
                     items:
                       enum:
                       - Attested
@@ -341,63 +361,68 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
-                    - message: 'spec.fencing.evidence: Unfenced needs no other evidence;
-                        leave it alone in the list, or take it out'
+                    - message: 'spec.fencing.evidence: Unfenced must be the only entry;
+                        remove it or the other entries'
                       rule: '!(''Unfenced'' in self) || self.size() == 1'
                   stopTimeout:
                     default: 30s
-                    description: 'How long beyond a pod''s own grace period its stop
-                      may take on a node that answers, before the node is fenced:
-                      0s to 1h.'
+                    description: 'How long a pod on a responsive node may take to
+                      stop, in addition to its termination grace period, before Quorate
+                      fences the node: 0s to 1h.'
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:
-                    - message: 'spec.fencing.stopTimeout: from 0s to 1h, such as 20s
-                        or 1m30s'
+                    - message: 'spec.fencing.stopTimeout: must be a duration from
+                        0s to 1h, such as 20s or 1m30s'
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('0s') && duration(self) <= duration('1h')
                 type: object
               nodes:
-                description: 'The owner list: names of 2 to 32 nodes in order of preference;
-                  the first is the home node. Quote names that look like numbers.'
+                description: 'The owners: the names of 2 to 32 nodes on which the
+                  group may run, in order of preference. The first one is the home
+                  node. Quote names that look like numbers.'
                 items:
-                  description: 'Name of a node, as in kubectl get nodes: lower case
-                    letters, digits, ''-'' and ''.'''
+                  description: The name of a node, as kubectl get nodes shows it.
                   maxLength: 240
                   type: string
                   x-kubernetes-validations:
-                  - message: 'a node''s name as kubectl get nodes shows it, such as
-                      worker-1: lower case letters, digits, ''-'' and ''.'''
+                  - message: must be a node name as kubectl get nodes shows it, such
+                      as worker-1, and contain only lowercase letters, digits, '-'
+                      and '.'
                     rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                 maxItems: 32
                 minItems: 2
                 type: array
                 x-kubernetes-list-type: atomic
                 x-kubernetes-validations:
-                - message: 'spec.nodes: each node may be listed once; remove the double'
+                - message: 'spec.nodes: each node may be listed only once; remove
+                    the duplicate'
                   rule: self.all(n, self.exists_one(m, m == n))
               objectives:
-                description: What status measures the group by.
+                description: Targets that the status reports on. They do not affect
+                  any decision.
                 properties:
                   recovery:
-                    description: 'How long the application may be away at a failover,
-                      from the last sign of life to its readiness elsewhere: 1s to
-                      24h. Status counts how often that was met.'
+                    description: 'The target duration of a failover, from the node''s
+                      last heartbeat until the group is ready on another node: 1s
+                      to 24h. status.recovery counts how often the target was met.'
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:
-                    - message: 'spec.objectives.recovery: from 1s to 24h, such as
-                        20s or 1m30s'
+                    - message: 'spec.objectives.recovery: must be a duration from
+                        1s to 24h, such as 20s or 1m30s'
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('1s') && duration(self) <= duration('24h')
                 type: object
               priority:
                 default: 0
-                description: 'From -1000 to 1000. Where the loss of a node moves several
-                  groups and room is short, the higher one goes first: for five minutes
-                  after the evidence its room is kept. Of two groups that must not
-                  share a node and do, the one of lower priority leaves it; of equal
-                  ones, the one whose name comes last.'
+                description: The priority of the group, from -1000 to 1000. If the
+                  loss of a node moves several groups and capacity is short, the group
+                  with the higher priority goes first, and the other groups leave
+                  its capacity free for up to five minutes after their own instances
+                  are proven stopped. If two groups share a node despite differentNode,
+                  the one with the lower priority leaves; if the priorities are equal,
+                  the one whose name sorts last leaves.
                 maximum: 1000
                 minimum: -1000
                 type: integer
@@ -406,26 +431,32 @@ spec:
                   rule: Majority
                   witness: None
                   onLoss: Suspend
-                description: What the group needs of its nodes to be allowed to run.
+                description: How many owners must be online for the group to run,
+                  and what happens otherwise.
                 properties:
                   expression:
-                    description: 'With rule SufficientResources: a condition in CEL
-                      over online, the owners that are online, each with name, labels
-                      and allocatable (bytes, cores), like online.map(o, o.allocatable.memory).sum()
-                      >= quantity(''64Gi''). The more owners, the sooner it should
-                      be true.'
+                    description: 'A CEL expression that decides whether the group
+                      has quorum. Required with the rule SufficientResources. The
+                      variable online lists the online owners, each with name, labels
+                      and allocatable (in bytes and cores). For example: online.map(o,
+                      o.allocatable.memory).sum() >= quantity(''64Gi''). If the expression
+                      is true for a set of owners, it must remain true when more owners
+                      come online.'
                     maxLength: 1024
                     minLength: 1
                     type: string
                   minimumOnline:
-                    description: Owners that must be online; with rule MinimumOnline.
+                    description: The number of owners that must be online. Required
+                      with the rule MinimumOnline.
                     maximum: 32
                     minimum: 1
                     type: integer
                   onLoss:
                     default: Suspend
-                    description: 'When quorum is lost. Suspend: stop the group, resume
-                      when it is back. Freeze: leave what runs, start and move nothing.'
+                    description: 'What happens when the group loses quorum. Suspend:
+                      Quorate stops the group, and resumes it when quorum returns.
+                      Freeze: running pods keep running, and nothing is started or
+                      moved.'
                     enum:
                     - Freeze
                     - Suspend
@@ -433,8 +464,9 @@ spec:
                   rule:
                     default: Majority
                     description: 'Majority: more than half of spec.nodes must be online.
-                      AtLeastOne: one is enough. MinimumOnline: as many as minimumOnline
-                      says. SufficientResources: expression decides.'
+                      AtLeastOne: one online owner is enough. MinimumOnline: at least
+                      minimumOnline owners must be online. SufficientResources: expression
+                      must be true.'
                     enum:
                     - AtLeastOne
                     - Majority
@@ -443,61 +475,63 @@ spec:
                     type: string
                   witness:
                     default: None
-                    description: 'None, or ControlPlane: with an even number of owners
-                      the control plane has a vote too; with rule Majority.'
+                    description: 'None: only owners count toward quorum. ControlPlane:
+                      if the number of owners is even, the control plane has one vote;
+                      this requires the rule Majority.'
                     enum:
                     - ControlPlane
                     - None
                     type: string
                 type: object
                 x-kubernetes-validations:
-                - message: 'spec.quorum.expression: needed with rule SufficientResources,
-                    and with no other rule'
+                - message: 'spec.quorum.expression: is required with rule SufficientResources,
+                    and not allowed with any other rule'
                   rule: (has(self.rule) && self.rule == 'SufficientResources') ==
                     has(self.expression)
-                - message: 'spec.quorum.minimumOnline: needed with rule MinimumOnline,
-                    and with no other rule'
+                - message: 'spec.quorum.minimumOnline: is required with rule MinimumOnline,
+                    and not allowed with any other rule'
                   rule: (has(self.rule) && self.rule == 'MinimumOnline') == has(self.minimumOnline)
-                - message: 'spec.quorum.witness: has a vote under rule Majority only;
-                    leave it None'
+                - message: 'spec.quorum.witness: must be None unless the rule is Majority'
                   rule: '!has(self.witness) || self.witness == ''None'' || !has(self.rule)
                     || self.rule == ''Majority'''
               resources:
-                description: 'What the group consists of: on one node, moved together;
-                  started and stopped in the order that their after says. Absent:
-                  one workload.'
+                description: The workloads and referenced objects of the group. They
+                  run on one node, move together, and start and stop in the order
+                  given by their after fields. If unset, the group has one workload.
                 items:
                   properties:
                     after:
-                      description: Entries further up that must be ready before it
-                        starts, and that stop after it.
+                      description: The names of earlier entries that must be ready
+                        before this resource starts. They stop after this resource.
                       items:
                         maxLength: 63
                         type: string
                         x-kubernetes-validations:
-                        - message: 'the name of an entry further up, such as db: lower
-                            case letters, digits and ''-'''
+                        - message: must be the name of an earlier entry, such as db,
+                            and contain only lowercase letters, digits and '-'
                           rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                       maxItems: 15
                       type: array
                       x-kubernetes-list-type: atomic
                     name:
-                      description: Its name; pods carry it in their label quorate.io/resource.
-                        A pod without that label is of the resource main.
+                      description: The name of the resource. Its pods carry this name
+                        in the label quorate.io/resource. A pod without that label
+                        belongs to the resource named main.
                       maxLength: 63
                       type: string
                       x-kubernetes-validations:
-                      - message: 'a name of its own, such as db: lower case letters,
-                          digits and ''-'''
+                      - message: must be a unique name, such as db, and contain only
+                          lowercase letters, digits and '-'
                         rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                     readiness:
-                      description: 'When the object counts as ready. Absent: by its
-                        kind and conditions.'
+                      description: When the referenced object counts as ready. If
+                        unset, readiness depends on the object's kind and conditions.
                       properties:
                         expression:
-                          description: A condition in CEL over object, as the API
-                            server shows it, like has(object.spec.clusterIP). What
-                            it asks for and is not there makes it not ready.
+                          description: 'A CEL expression over the variable object,
+                            which holds the referenced object. For example: has(object.spec.clusterIP).
+                            If the expression reads a field that is absent, the object
+                            is not ready.'
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -505,32 +539,35 @@ spec:
                       - expression
                       type: object
                     ref:
-                      description: 'An object without pods of the group: its readiness
-                        is waited for, and it is never changed.'
+                      description: An object in the group's namespace that the group
+                        waits for, instead of a workload. Quorate never modifies the
+                        object.
                       properties:
                         apiVersion:
-                          description: 'As in its manifest: v1, or example.com/v1.'
+                          description: The API version of the object, for example
+                            v1 or example.com/v1.
                           maxLength: 253
                           type: string
                           x-kubernetes-validations:
-                          - message: the apiVersion of that kind, such as v1 or apps/v1
+                          - message: must be an API version, such as v1 or apps/v1
                             rule: self.matches(r'^([a-z0-9]([-.a-z0-9]*[a-z0-9])?/)?v[0-9][a-z0-9]*$')
                         kind:
-                          description: 'Service: needs a ready endpoint. PersistentVolumeClaim:
-                            has to be bound. Any other: its conditions Ready and Available,
-                            if it has them, are True, and Stalled and Reconciling
-                            are not.'
+                          description: The kind of the object. A Service is ready
+                            when it has a ready endpoint, and a PersistentVolumeClaim
+                            when it is bound. Any other object is ready when its conditions
+                            Ready and Available are True if present, and its conditions
+                            Stalled and Reconciling are not True.
                           maxLength: 63
                           type: string
                           x-kubernetes-validations:
-                          - message: a kind, such as Service
+                          - message: must be a kind, such as Service
                             rule: self.matches(r'^[A-Z][A-Za-z0-9]*$')
                         name:
-                          description: Its name, in the group's namespace.
+                          description: The name of the object, in the group's namespace.
                           maxLength: 253
                           type: string
                           x-kubernetes-validations:
-                          - message: the name of the object, such as orders-db
+                          - message: must be the name of the object, such as orders-db
                             rule: self.matches(r'^[^./%?#][^/%?#]*$')
                       required:
                       - apiVersion
@@ -538,48 +575,49 @@ spec:
                       - name
                       type: object
                     startTimeout:
-                      description: 'How long a start may take, from 1s to 24h; then
-                        the group moves to the next owner, if there is one. Absent:
-                        as long as it takes once a container has begun; 10 minutes
-                        if none has (image, volume).'
+                      description: 'How long the resource may take to become ready
+                        before the group moves to the next eligible owner: 1s to 24h.
+                        If unset, there is no limit once a container has started,
+                        and a limit of 10 minutes while none has, for example because
+                        of an image or a volume.'
                       maxLength: 16
                       type: string
                       x-kubernetes-validations:
-                      - message: 'spec.resources[].startTimeout: from 1s to 24h, such
-                          as 20s or 1m30s'
+                      - message: 'spec.resources[].startTimeout: must be a duration
+                          from 1s to 24h, such as 20s or 1m30s'
                         rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                           duration(self) >= duration('1s') && duration(self) <= duration('24h')
                   required:
                   - name
                   type: object
                   x-kubernetes-validations:
-                  - message: 'spec.resources[].startTimeout: only workloads are started;
-                      take it out, or take ref out'
+                  - message: 'spec.resources[].startTimeout: is allowed only for workloads;
+                      remove either startTimeout or ref'
                     rule: '!has(self.ref) || !has(self.startTimeout)'
-                  - message: 'spec.resources[].readiness: only of an object named
-                      by ref; a workload is ready when its pod is'
+                  - message: 'spec.resources[].readiness: is allowed only together
+                      with ref; a workload is ready when its pod is ready'
                     rule: has(self.ref) || !has(self.readiness)
                 maxItems: 16
                 type: array
                 x-kubernetes-list-type: atomic
                 x-kubernetes-validations:
-                - message: 'spec.resources: each name may be used once; rename the
-                    double'
+                - message: 'spec.resources: names must be unique; rename the duplicate'
                   rule: self.all(r, self.exists_one(s, s.name == r.name))
-                - message: 'spec.resources: after names entries further up only; move
-                    those up, or correct the name'
+                - message: 'spec.resources: after may name only earlier entries; reorder
+                    the entries or correct the name'
                   rule: '[0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15].all(i,
                     i >= size(self) || !has(self[i].after) || self[i].after.all(a,
                     [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15].exists(j,
                     j < i && self[j].name == a)))'
-                - message: 'spec.resources: at least one is a workload, without ref;
-                    add the one that is to run'
+                - message: 'spec.resources: at least one entry must be a workload
+                    (an entry without ref)'
                   rule: self.exists(r, !has(r.ref))
               run:
                 default: Always
-                description: 'Always: it runs whenever it may. Paused: nothing is
-                  started, stopped or moved, while people work on it. Stopped: it
-                  is stopped in order, and stays stopped; that done, it is Ready.'
+                description: 'Always: the group runs whenever it is allowed to. Paused:
+                  Quorate does not start, stop or move anything in the group; use
+                  this for manual maintenance. Stopped: Quorate stops the group''s
+                  resources in order and keeps them stopped; the group is then Ready.'
                 enum:
                 - Always
                 - Paused
@@ -589,14 +627,15 @@ spec:
                 default:
                   policy: FirstAvailable
                   settlingTime: 2m
-                description: Where the group starts when it was not running.
+                description: 'Where the group starts when it has not been running:
+                  at the first start, after run: Stopped, and after a suspension.'
                 properties:
                   policy:
                     default: FirstAvailable
-                    description: 'FirstAvailable: on the first owner in order that
-                      can. HomeNode: on the first node of the list and no other. AllOwners:
-                      as the first, once every owner is online, or the settling time
-                      is over.'
+                    description: 'FirstAvailable: the group starts on the first eligible
+                      owner. HomeNode: it starts only on the first node in spec.nodes.
+                      AllOwners: like FirstAvailable, but the group waits until every
+                      owner is online or settlingTime has elapsed.'
                     enum:
                     - AllOwners
                     - FirstAvailable
@@ -604,13 +643,14 @@ spec:
                     type: string
                   settlingTime:
                     default: 2m
-                    description: 'With AllOwners: how long the owners that are missing
-                      are waited for, counted from the quorum: 0s to 1h.'
+                    description: 'With the policy AllOwners: how long the group waits
+                      for missing owners, measured from when it has quorum: 0s to
+                      1h.'
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:
-                    - message: 'spec.startup.settlingTime: from 0s to 1h, such as
-                        20s or 1m30s'
+                    - message: 'spec.startup.settlingTime: must be a duration from
+                        0s to 1h, such as 20s or 1m30s'
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('0s') && duration(self) <= duration('1h')
                 type: object
@@ -618,7 +658,7 @@ spec:
             - nodes
             type: object
             x-kubernetes-validations:
-            - message: 'spec.quorum.minimumOnline: at most the number of spec.nodes'
+            - message: 'spec.quorum.minimumOnline: must not exceed the number of spec.nodes'
               rule: '!has(self.quorum) || !has(self.quorum.minimumOnline) || self.quorum.minimumOnline
                 <= size(self.nodes)'
           status:
@@ -627,40 +667,46 @@ spec:
               - type: Ready
                 status: Unknown
                 reason: Pending
-                message: no operator has looked at it yet; if that lasts, see whether
-                  Quorate's operator runs, and whether it watches this namespace
+                message: No operator has reconciled this object yet. If this persists,
+                  check that the Quorate operator is running and that it watches this
+                  namespace.
                 lastTransitionTime: "1970-01-01T00:00:00Z"
-            description: What the operator sees and does; a view of the group's record
-              for people and tools.
+            description: The observed state of the group. The operator derives it
+              from the group's record, which is the source of truth.
             properties:
               activeNode:
-                description: Node of the held claim; absent if there is none.
+                description: The node on which the group holds its claim. Unset if
+                  it holds none.
                 type: string
               conditions:
-                description: Ready is the summary; Quorate, Active, Exclusive, Suspended
-                  and Stalled say more; ReadyToFailOver, whether any one owner could
-                  be lost.
+                description: 'Ready: the summary. Quorate: enough owners are online.
+                  Active: the instance is ready. Exclusive: no other instance can
+                  be running. Suspended: the group is stopped for lack of quorum.
+                  Stalled: the group needs manual intervention. ReadyToFailOver: the
+                  group would survive the loss of any one owner.'
                 items:
                   properties:
                     lastTransitionTime:
-                      description: When its status changed last.
+                      description: The time at which the status last changed.
                       type: string
                     message:
-                      description: Why, and what would help, for people.
+                      description: A human-readable explanation, with a remedy if
+                        there is one.
                       type: string
                     observedGeneration:
-                      description: Generation of the spec that it speaks of.
+                      description: The generation of the spec on which the condition
+                        is based.
                       maximum: 999999999999999
                       minimum: 0
                       type: integer
                     reason:
-                      description: Why, in one word, for tools.
+                      description: The machine-readable reason for the status.
                       type: string
                     status:
-                      description: True, False or Unknown.
+                      description: 'The status of the condition: True, False or Unknown.'
                       type: string
                     type:
-                      description: What is told of.
+                      description: The type of the condition.
                       type: string
                   required:
                   - type
@@ -674,153 +720,160 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               epoch:
-                description: Grows by one with each decision about who is active.
+                description: A number that increases with each decision about where
+                  the group is active.
                 maximum: 999999999999999
                 minimum: 0
                 type: integer
               history:
-                description: The last decisions, newest first.
+                description: The most recent decisions, newest first.
                 items:
                   properties:
                     action:
-                      description: 'Start; Failover; Failback; Move: by a Relocation,
-                        off a node that is cordoned, about to be rebooted by somebody
-                        else or no owner any more, or because of another group; Resume:
-                        quorum is restored; Adopt: it ran already; Rebuild: the record
-                        was lost.'
+                      description: 'Start, Failover, Failback, Move, Resume, Adopt
+                        or Rebuild. Move: the group moved because of a Relocation
+                        or another group, or because its node was cordoned, was about
+                        to be rebooted by another operator, or was removed from spec.nodes.
+                        Resume: quorum was restored. Adopt: the pod was already running.
+                        Rebuild: the group''s record was lost.'
                       type: string
                     duration:
-                      description: How long it took to carry it out, as far as it
-                        is known.
+                      description: How long each phase took, as far as it is known.
                       properties:
                         detect:
-                          description: From the last sign of life of the node that
-                            was left to the decision to leave it.
+                          description: The time from the last heartbeat of the previous
+                            node to the decision to leave it.
                           type: string
                         fence:
-                          description: From when a fence was asked for to the claim,
-                            for which the node had to be proven off; absent where
-                            none was needed.
+                          description: The time from the fence request to the new
+                            claim. Unset if no fence was needed.
                           type: string
                         start:
-                          description: From the claim to readiness.
+                          description: The time from the new claim until the group
+                            was ready.
                           type: string
                         stop:
-                          description: From the decision to leave to the proof that
-                            everything had stopped, or, where that did not come, until
-                            a fence was asked for.
+                          description: The time from the decision to leave until all
+                            pods were proven stopped or, if that proof did not come,
+                            until a fence was requested.
                           type: string
                         total:
-                          description: All of that together.
+                          description: The sum of all phases.
                           type: string
                       type: object
                     epoch:
-                      description: Epoch that began with it.
+                      description: The epoch that started with this decision.
                       maximum: 999999999999999
                       minimum: 0
                       type: integer
                     evidence:
-                      description: What proved that the former instance had stopped;
-                        empty if there was none.
+                      description: The evidence that proved that the previous instance
+                        had stopped. Empty if there was none.
                       type: string
                     from:
-                      description: Node that was left; empty if there was none.
+                      description: The node that the group left. Empty if it had none.
                       type: string
                     reason:
-                      description: Why, in one word, as a condition says it.
+                      description: The machine-readable reason for the decision, as
+                        it appears in conditions.
                       type: string
                     time:
-                      description: When it was recorded.
+                      description: The time at which the decision was recorded.
                       type: string
                     to:
-                      description: Node of the new claim.
+                      description: The node of the new claim.
                       type: string
                   type: object
                 type: array
               homeNode:
-                description: First node of the list.
+                description: The first node in spec.nodes.
                 type: string
               inDoubt:
-                description: What may still run where it should not, and what would
-                  settle it.
+                description: Pods that might still be running where they must not,
+                  and the evidence that would prove them stopped.
                 items:
                   properties:
                     accepts:
-                      description: Evidence that this group accepts for it.
+                      description: The kinds of evidence that the group accepts for
+                        this pod.
                       items:
                         type: string
                       type: array
                     bootID:
-                      description: Boot of the node that must have ended.
+                      description: The ID of the boot that must be proven to have
+                        ended.
                       type: string
                     machine:
-                      description: The machine that it was let through for.
+                      description: The machine for which the pod was admitted.
                       properties:
                         machineID:
-                          description: status.nodeInfo.machineID of the Node.
+                          description: The Node's status.nodeInfo.machineID.
                           type: string
                         nodeUID:
-                          description: Uid of the Node object.
+                          description: The UID of the Node object.
                           type: string
                         providerID:
-                          description: spec.providerID of the Node.
+                          description: The Node's spec.providerID.
                           type: string
                         systemUUID:
-                          description: status.nodeInfo.systemUUID of the Node.
+                          description: The Node's status.nodeInfo.systemUUID.
                           type: string
                       type: object
                     node:
-                      description: Node on which it may run.
+                      description: The node on which the pod might still be running.
                       type: string
                     nodeFence:
-                      description: NodeFence that was asked to prove that it has stopped;
-                        absent if there is none.
+                      description: The name of the NodeFence that was created to prove
+                        that the pod has stopped. Unset if there is none.
                       type: string
                     pod:
-                      description: Name of its pod.
+                      description: The name of the pod.
                       type: string
                     podUID:
-                      description: Uid of its pod.
+                      description: The UID of the pod.
                       type: string
                     resource:
-                      description: Entry of spec.resources that it is an instance
-                        of; main if there are none.
+                      description: The entry of spec.resources to which the pod belongs,
+                        or main if spec.resources is unset.
                       type: string
                   type: object
                 type: array
               observedGeneration:
-                description: Generation of the spec that this status speaks of.
+                description: The generation of the spec on which this status is based.
                 maximum: 999999999999999
                 minimum: 0
                 type: integer
               owners:
-                description: Votes and readiness to take over, in the order of spec.nodes.
+                description: 'For each owner, in the order of spec.nodes: whether
+                  it counts toward quorum, and whether it could take over.'
                 items:
                   properties:
                     avoidedUntil:
-                      description: Until when the group keeps off it after failures
-                        there; absent if it does not.
+                      description: The time until which the group avoids this node
+                        after failures there. Unset if the node is not avoided.
                       type: string
                     message:
-                      description: The same for people; empty if there is nothing
-                        to add.
+                      description: A human-readable explanation of the reason. Empty
+                        if there is nothing to add.
                       type: string
                     node:
-                      description: Name of the node.
+                      description: The name of the node.
                       type: string
                     reason:
-                      description: Why it could take over, or could not, in one word.
+                      description: The machine-readable reason why the node could
+                        or could not take over.
                       type: string
                     takeOver:
-                      description: Whether the group is, or could become, active there
-                        now.
+                      description: 'Active: the group is active on this node. Ready:
+                        the node could take over the group now. Impossible: it could
+                        not.'
                       enum:
                       - Active
                       - Impossible
                       - Ready
                       type: string
                     vote:
-                      description: Whether the node counts towards quorum.
+                      description: Whether the node counts toward quorum.
                       enum:
                       - Counted
                       - Missing
@@ -833,30 +886,32 @@ spec:
                 - node
                 x-kubernetes-list-type: map
               quorum:
-                description: The votes, and what they are enough for.
+                description: The current votes, and the number required for quorum.
                 properties:
                   margin:
-                    description: How many more votes may be lost; not told under SufficientResources.
+                    description: The number of additional votes that the group can
+                      lose and still have quorum. Unset with the rule SufficientResources.
                     maximum: 2147483647
                     minimum: 0
                     type: integer
                   needed:
-                    description: Votes needed.
+                    description: The number of votes required for quorum.
                     maximum: 2147483647
                     minimum: 0
                     type: integer
                   of:
-                    description: Votes in all.
+                    description: The total number of votes.
                     maximum: 2147483647
                     minimum: 0
                     type: integer
                   online:
-                    description: Votes that count now, with the witness's.
+                    description: The number of votes that currently count, including
+                      that of the witness.
                     maximum: 2147483647
                     minimum: 0
                     type: integer
                   rule:
-                    description: The rule that counts, as in spec.quorum.rule.
+                    description: The quorum rule in effect, from spec.quorum.rule.
                     enum:
                     - AtLeastOne
                     - Majority
@@ -864,50 +919,55 @@ spec:
                     - SufficientResources
                     type: string
                   summary:
-                    description: online/of, as in the QUORUM column.
+                    description: The current and total number of votes, as shown in
+                      the QUORUM column, for example 2/3.
                     type: string
                 type: object
               recovery:
-                description: How often spec.objectives.recovery was met; absent without
-                  one.
+                description: How often the failovers among the last 32 decisions met
+                  spec.objectives.recovery. Unset if there is no objective.
                 properties:
                   last:
-                    description: How long the last one took.
+                    description: The duration of the most recent failover.
                     type: string
                   met:
-                    description: How many took no longer.
+                    description: The number of recent failovers that met the objective.
                     maximum: 2147483647
                     minimum: 0
                     type: integer
                   missed:
-                    description: How many took longer.
+                    description: The number of recent failovers that took longer than
+                      the objective.
                     maximum: 2147483647
                     minimum: 0
                     type: integer
                 type: object
               resources:
-                description: What each part of the group does.
+                description: The state of each resource of the group.
                 items:
                   properties:
                     message:
-                      description: What is wrong with it, or waited for.
+                      description: A human-readable description of the problem, or
+                        of what the resource is waiting for.
                       type: string
                     name:
-                      description: Entry of spec.resources; main if there are none.
+                      description: The name of the entry in spec.resources, or main
+                        if spec.resources is unset.
                       type: string
                     pod:
-                      description: Name of its pod.
+                      description: The name of the resource's pod.
                       type: string
                     podUID:
-                      description: Uid of its pod.
+                      description: The UID of the resource's pod.
                       type: string
                     reason:
-                      description: Why, in one word.
+                      description: The machine-readable reason for the state.
                       type: string
                     state:
-                      description: 'Waiting: it is not let through, or, of an object,
-                        not ready; Starting; Ready; Stopping; InDoubt: it may still
-                        run where it should not.'
+                      description: 'Stopped, Waiting, Starting, Ready, Failed, Stopping
+                        or InDoubt. Waiting: the pod has not been admitted, or the
+                        referenced object is not ready. InDoubt: the pod might still
+                        be running where it must not.'
                       enum:
                       - Failed
                       - InDoubt
@@ -929,17 +989,16 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: 'metadata.name: at most 63 characters, it is used as a label value;
-            choose a shorter name'
+        - message: 'metadata.name: must be at most 63 characters, because it is used
+            as a label value; choose a shorter name'
           rule: self.metadata.name.size() <= 63
-        - message: 'spec.constraints.differentNode: names the group itself; take it
-            out'
+        - message: 'spec.constraints.differentNode: must not name the group itself'
           rule: '!has(self.spec.constraints) || !has(self.spec.constraints.differentNode)
             || self.spec.constraints.differentNode.all(c, c.group != self.metadata.name)'
-        - message: 'spec.constraints.sameNode: names the group itself; take it out'
+        - message: 'spec.constraints.sameNode: must not name the group itself'
           rule: '!has(self.spec.constraints) || !has(self.spec.constraints.sameNode)
             || self.spec.constraints.sameNode.all(c, c.group != self.metadata.name)'
-        - message: 'spec.constraints.startAfter: names the group itself; take it out'
+        - message: 'spec.constraints.startAfter: must not name the group itself'
           rule: '!has(self.spec.constraints) || !has(self.spec.constraints.startAfter)
             || self.spec.constraints.startAfter.all(c, c.group != self.metadata.name)'
     served: true

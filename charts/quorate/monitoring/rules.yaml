@@ -1,22 +1,22 @@
-# Alerts for Prometheus: the chart makes a PrometheusRule of this file, and Prometheus loads it as it is (rule_files).
-# critical: somebody has to get up. warning: during working hours.
+# Prometheus alerting rules. The chart turns this file into a PrometheusRule; Prometheus can also load it directly (rule_files).
+# A critical alert should page the on-call engineer. A warning can wait for working hours.
 groups:
 - name: quorate
   rules:
-  # The operator that leads tells of the groups. While another one takes over, nobody does, and alerts go on.
+  # Only the leader reports group metrics. keep_firing_for keeps alerts active while the leader changes.
   - alert: QuorateGroupStalled
     expr: max by (namespace, group, reason) (quorate_group_problem{condition="Stalled"})
     for: 1m
     keep_firing_for: 5m
     labels: {severity: critical}
     annotations:
-      summary: Group {{ $labels.namespace }}/{{ $labels.group }} needs a person ({{ $labels.reason }})
+      summary: Group {{ $labels.namespace }}/{{ $labels.group }} needs manual intervention ({{ $labels.reason }})
       description: >-
-        The message of Stalled names the commands that help:
+        The message of the Stalled condition includes the commands to run:
         kubectl describe rg -n {{ $labels.namespace }} {{ $labels.group }}
       runbook_url: docs/runbook.md#stalled-is-true
 
-  # A group that was to be stopped is Ready without a quorum.
+  # A group that is stopped on request is Ready even without quorum, and does not alert.
   - alert: QuorateGroupWithoutQuorum
     expr: >-
       max by (namespace, group) (quorate_group_problem{condition="Quorate"})
@@ -27,7 +27,7 @@ groups:
     annotations:
       summary: Group {{ $labels.namespace }}/{{ $labels.group }} has no quorum
       description: >-
-        Too few of its nodes respond. status.owners says which are missing:
+        Too few of the group's nodes are online. status.owners shows which ones are missing:
         kubectl describe rg -n {{ $labels.namespace }} {{ $labels.group }}
       runbook_url: docs/runbook.md#stalled-is-false-and-the-group-is-not-ready
 
@@ -41,7 +41,7 @@ groups:
     annotations:
       summary: Group {{ $labels.namespace }}/{{ $labels.group }} is not ready
       description: >-
-        The message of Ready says what it waits for:
+        The message of the Ready condition shows what the group is waiting for:
         kubectl describe rg -n {{ $labels.namespace }} {{ $labels.group }}
       runbook_url: docs/runbook.md#stalled-is-false-and-the-group-is-not-ready
 
@@ -53,13 +53,13 @@ groups:
     keep_firing_for: 5m
     labels: {severity: warning}
     annotations:
-      summary: Group {{ $labels.namespace }}/{{ $labels.group }} stops if one more of its nodes is lost
+      summary: Group {{ $labels.namespace }}/{{ $labels.group }} will lose quorum if one more of its nodes is lost
       description: >-
-        A node is missing already. status.owners says which:
+        One of the group's nodes is already missing. status.owners shows which one:
         kubectl describe rg -n {{ $labels.namespace }} {{ $labels.group }}
       runbook_url: docs/runbook.md#one-more-lost-node-would-stop-a-group
 
-  # The other reasons are somebody's wish, or have an alert of their own.
+  # The excluded reasons are intentional or have their own alert.
   - alert: QuorateGroupCannotFailOver
     expr: >-
       max by (namespace, group, reason) (quorate_group_problem{condition="ReadyToFailOver",
@@ -68,9 +68,9 @@ groups:
     keep_firing_for: 5m
     labels: {severity: warning}
     annotations:
-      summary: Group {{ $labels.namespace }}/{{ $labels.group }} could not fail over ({{ $labels.reason }})
+      summary: Group {{ $labels.namespace }}/{{ $labels.group }} is not ready to fail over ({{ $labels.reason }})
       description: >-
-        It runs, but would not survive the loss of its node. The message of ReadyToFailOver says why:
+        The group is running, but would not survive the loss of its node. The ReadyToFailOver condition shows why:
         kubectl describe rg -n {{ $labels.namespace }} {{ $labels.group }}
       runbook_url: docs/runbook.md#a-group-could-not-fail-over
 
@@ -81,10 +81,11 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: FencingMethod {{ $labels.method }} cannot be used
-      description: "It fences no node. What would help: kubectl get fencingmethods -o wide"
+      description: "Quorate cannot fence nodes with this method. To see the cause and the remedy: kubectl get fencingmethods -o wide"
       runbook_url: docs/runbook.md#fencing-fails
 
-  # A count that begins with the failure has nothing to increase from. What happened at night is still there at noon.
+  # increase() misses a series that is created by the first failure, so the second term finds new series. The 12-hour range
+  # keeps a failure from the night visible during the day.
   - alert: QuorateFenceFailed
     expr: >-
       sum by (method) (increase(quorate_fence_attempts_total{result!="Succeeded"}[12h])) > 0
@@ -94,7 +95,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: FencingMethod {{ $labels.method }} has failed to fence a node within the last 12 hours
-      description: "Which node, and why: kubectl get nodefences -o yaml"
+      description: "To see the node and the cause: kubectl get nodefences -o yaml"
       runbook_url: docs/runbook.md#fencing-fails
 
   - alert: QuorateFailoverLate
@@ -105,9 +106,9 @@ groups:
     for: 1m
     labels: {severity: warning}
     annotations:
-      summary: Group {{ $labels.namespace }}/{{ $labels.group }} took longer to fail over than its objective permits
+      summary: Group {{ $labels.namespace }}/{{ $labels.group }} took longer to fail over than its recovery objective
       description: >-
-        status.history says what took how long:
+        status.history shows the duration of each phase:
         kubectl get rg -n {{ $labels.namespace }} {{ $labels.group }} -o yaml
       runbook_url: docs/runbook.md#a-failover-took-too-long
 
@@ -116,17 +117,17 @@ groups:
     for: 5m
     labels: {severity: critical}
     annotations:
-      summary: No operator looks after groups
-      description: "What runs goes on, but nothing is started or moved. See kubectl get pods -n quorate-system -l app.kubernetes.io/component=operator"
+      summary: No Quorate operator is the leader
+      description: "Running pods keep running, but no group is started or moved. Check the operator: kubectl get pods -n quorate-system -l app.kubernetes.io/component=operator"
       runbook_url: docs/runbook.md#no-operator-is-leader-or-an-operator-cannot-reach-the-api-server
 
-  # The age begins anew each time that the operator does, which is every few minutes while it hears nothing.
+  # The age resets when the operator restarts, which happens every few minutes while it cannot reach the API server.
   - alert: QuorateOperatorBlind
     expr: quorate_api_contact_age_seconds > 60
     for: 2m
     keep_firing_for: 5m
     labels: {severity: warning}
     annotations:
-      summary: Operator {{ or $labels.pod $labels.instance }} has not heard from the API server for {{ $value | humanizeDuration }}
-      description: "It cannot lead. See kubectl logs -n {{ $labels.namespace }} {{ $labels.pod }}"
+      summary: Operator {{ or $labels.pod $labels.instance }} has had no response from the API server for {{ $value | humanizeDuration }}
+      description: "This replica cannot be the leader. Check its log: kubectl logs -n {{ $labels.namespace }} {{ $labels.pod }}"
       runbook_url: docs/runbook.md#no-operator-is-leader-or-an-operator-cannot-reach-the-api-server

@@ -1,4 +1,4 @@
-{{/* Labels of everything the chart makes. */}}
+{{/* The labels of every object in the chart. */}}
 {{- define "quorate.labels" -}}
 app.kubernetes.io/name: quorate
 app.kubernetes.io/instance: {{ .Release.Name }}
@@ -7,7 +7,7 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version }}
 {{- end }}
 
-{{/* Who the operator is to the API server. */}}
+{{/* The user name of the operator's service account. */}}
 {{- define "quorate.operatorUser" -}}
 system:serviceaccount:{{ .Release.Namespace }}:{{ .Values.serviceAccount.name }}
 {{- end }}
@@ -41,7 +41,7 @@ subjects:
     !(request.userInfo.username in {{ toJson .Values.admission.exemptUsers }})
 {{- end }}
 
-{{/* Where pod policies hold. */}}
+{{/* The namespaces in which the policies for pods apply. */}}
 {{- define "quorate.podNamespaces" -}}
 {{- if .Values.watchNamespaces }}
 namespaceSelector:
@@ -52,7 +52,7 @@ namespaceSelector: {}
 {{- end }}
 {{- end }}
 
-{{/* Pods that belong to a group. Charts that cannot take a label away leave an empty one. */}}
+{{/* Selects pods that belong to a group. An empty label means no group, for charts that can override a label but not remove it. */}}
 {{- define "quorate.ofGroup" -}}
 objectSelector:
   matchExpressions:
@@ -60,21 +60,22 @@ objectSelector:
   - {key: quorate.io/group, operator: NotIn, values: [""]}
 {{- end }}
 
-{{/* "true" where the operator puts on the gate. By the version, since helm template knows no kinds that a cluster has. */}}
+{{/* "true" if the operator's webhook adds the scheduling gate. Decided by version, because helm template cannot discover API kinds. */}}
 {{- define "quorate.webhook" -}}
 {{- $gate := .Values.admission.gate | default "Auto" }}
 {{- if or (eq $gate "Webhook") (and (eq $gate "Auto") (semverCompare "<1.36.0-0" .Capabilities.KubeVersion.Version)) }}true{{ end }}
 {{- end }}
 
-{{/* "true" where each node has an agent. A release from before has no such values with --reuse-values. An operator outside the
-cluster is reached only by an address that somebody names. */}}
+{{/* "true" if the chart installs the agents. The agent values are absent after an upgrade with --reuse-values from a release
+without agents. With an operator outside the cluster, the agents need agent.operatorURL. */}}
 {{- define "quorate.agent" -}}
 {{- if and (include "quorate.agentWanted" .) (not (include "quorate.agentRefused" .)) }}true{{ end }}
 {{- end }}
 
-{{/* Why the cluster would refuse the agents' pods, so that --wait would never end. Agents that are there stay: pods wait for them. */}}
+{{/* The reason why Pod Security admission would reject the agents' pods, which would make --wait time out; otherwise empty.
+Agents that are already installed are kept, because existing pods depend on their CSI driver. */}}
 {{- define "quorate.agentRefused" -}}
-{{- if not (hasKey . "agentRefused") }}{{/* The cluster is asked once. */}}
+{{- if not (hasKey . "agentRefused") }}{{/* Caches the result, so that the lookups run once. */}}
 {{- $_ := set . "agentRefused" "" }}
 {{- if and (include "quorate.agentWanted" .) (ne .Release.Namespace "kube-system") (not (lookup "storage.k8s.io/v1" "CSIDriver" "" "quorate.io")) }}
 {{- $level := lookup "v1" "Namespace" "" .Release.Namespace | dig "metadata" "labels" "pod-security.kubernetes.io/enforce" "" }}
@@ -84,7 +85,7 @@ cluster is reached only by an address that somebody names. */}}
 {{- $_ := set $ "agentRefused" "Talos enforces the Pod Security Standard baseline" }}
 {{- end }}
 {{- end }}
-{{- else if and (ne $level "privileged") (not (.Capabilities.APIVersions.Has "security.openshift.io/v1")) }}{{/* OpenShift sets the label by what is bound there. */}}
+{{- else if and (ne $level "privileged") (not (.Capabilities.APIVersions.Has "security.openshift.io/v1")) }}{{/* OpenShift derives the label from the namespace's role bindings. */}}
 {{- $_ := set . "agentRefused" (printf "the namespace enforces the Pod Security Standard %s" $level) }}
 {{- end }}
 {{- end }}
@@ -97,20 +98,25 @@ cluster is reached only by an address that somebody names. */}}
 {{- if and $agent.enabled (or .Values.operator.enabled $agent.operatorURL) }}true{{ end }}
 {{- end }}
 
-{{/* How the agent's programs begin; takes the name of an AOT cache. */}}
+{{/* "true" if the chart creates the NetworkPolicy. The value is absent after an upgrade with --reuse-values from 0.1.0. */}}
+{{- define "quorate.networkPolicy" -}}
+{{- if and .Values.operator.enabled (dig "enabled" true (.Values.networkPolicy | default dict)) }}true{{ end }}
+{{- end }}
+
+{{/* The start of the Java command line of the agent and the guard. Takes the name of an AOT cache. */}}
 {{- define "quorate.smallJava" -}}
 - /quorate/runtime/bin/java
 - -XX:AOTCache=/quorate/{{ . }}.aot
 - -Xlog:aot*=off,cds*=off
 - -XX:+UnlockDiagnosticVMOptions
-- -XX:ArchiveRelocationMode=0 # what the cache holds is shared, and not copied
+- -XX:ArchiveRelocationMode=0 # maps the AOT cache as shared memory instead of copying it
 - -XX:+UseSerialGC
 - -XX:+ExitOnOutOfMemoryError
-- -XX:-UsePerfData # no file is written elsewhere
+- -XX:-UsePerfData # the root file system is read-only
 {{- end }}
 
-{{/* An agent that ends at once is not rolled out any further. With minReadySeconds a DaemonSet could stand still: while the old
-agent is there, too, it does not look again when they are over. */}}
+{{/* Delays readiness by 10 seconds, so that the rollout stops if a new agent crashes at startup. minReadySeconds could stall the
+rollout: while the old pod still exists, the DaemonSet controller does not requeue when that time has elapsed. */}}
 {{- define "quorate.lasts" -}}
 startupProbe:
   exec: {command: [/quorate/runtime/bin/java, -Xint, -XX:+UseSerialGC, -Xmx4m, --version]}
@@ -119,13 +125,13 @@ startupProbe:
   failureThreshold: 60
 {{- end }}
 
-{{/* What ends is not to wait for the sidecar of a service mesh. */}}
+{{/* Disables service mesh sidecars, which would keep a Job or test pod from completing. */}}
 {{- define "quorate.alone" -}}
 sidecar.istio.io/inject: "false"
 linkerd.io/inject: disabled
 {{- end }}
 
-{{/* Secrets that somebody has given to the operator's account by hand. */}}
+{{/* Copies the image pull secrets that were added to the operator's service account outside of Helm. */}}
 {{- define "quorate.pullSecrets" -}}
 {{- with lookup "v1" "ServiceAccount" .Release.Namespace .Values.serviceAccount.name }}
 {{- with .imagePullSecrets }}
@@ -134,19 +140,19 @@ imagePullSecrets: {{- toYaml . | nindent 0 }}
 {{- end }}
 {{- end }}
 
-{{/* What halts processes needs no more. */}}
+{{/* The mounts needed to freeze a pod's cgroup: the permit files and the cgroup file system. */}}
 {{- define "quorate.brake" -}}
 - {name: permits, mountPath: /run/quorate}
 - {name: control-groups, mountPath: /host/cgroup}
 {{- end }}
 
-{{/* Match condition: a gated pod must not name a node; quorate-gate-required refuses it. */}}
+{{/* Match condition: a gated pod must not name a node; quorate-gate-required rejects a pod that does. */}}
 {{- define "quorate.notBound" -}}
 - name: not-bound
   expression: object.spec.?nodeName.orValue('') == ''
 {{- end }}
 
-{{/* Where record policies hold: node records are in the operator's namespace. */}}
+{{/* The namespaces in which the policies for records apply. Node records are in the operator's namespace. */}}
 {{- define "quorate.recordNamespaces" -}}
 {{- if .Values.watchNamespaces }}
 namespaceSelector:
@@ -159,7 +165,7 @@ namespaceSelector: {}
 {{- end }}
 {{- end }}
 
-{{/* The binding of a validating policy; takes a dict of root and name. */}}
+{{/* The binding of a validating policy. Takes a dict with root and name. */}}
 {{- define "quorate.denyBinding" -}}
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -171,16 +177,16 @@ spec:
   validationActions: [Deny]
 {{- end }}
 
-{{/* What the operator does in the namespaces it watches. */}}
+{{/* The operator's permissions in the namespaces that it watches. */}}
 {{- define "quorate.namespacedRules" -}}
 - apiGroups: [quorate.io]
-  resources: [resourcegroups] # patch: the finalizer
+  resources: [resourcegroups] # patch: to add and remove the finalizer
   verbs: [get, list, watch, patch]
 - apiGroups: [quorate.io]
   resources: [resourcegroups/status]
   verbs: [update]
 - apiGroups: [quorate.io]
-  resources: [resourcegroups/finalizers] # a record names its group as owner that blocks deletion
+  resources: [resourcegroups/finalizers] # a record has an owner reference to its group with blockOwnerDeletion
   verbs: [update]
 - apiGroups: [quorate.io]
   resources: [relocations]
@@ -189,38 +195,38 @@ spec:
   resources: [relocations/status]
   verbs: [update]
 - apiGroups: [""]
-  resources: [pods] # create: only the dry run that makes sure of the gate
+  resources: [pods] # create: only for the dry run that checks the scheduling gate
   verbs: [get, list, watch, create, patch, delete]
 - apiGroups: [""]
-  resources: [pods/status] # a Job waits to hear that its pod on a dead node has failed
+  resources: [pods/status] # to mark a Job's pod on a dead node as failed, so that the Job replaces it
   verbs: [patch]
 - apiGroups: [""]
-  resources: [configmaps] # a record goes with its group, once its finalizer is taken off
+  resources: [configmaps] # no delete: a record is garbage collected with its group, after its finalizer is removed
   verbs: [get, list, watch, create, update]
 - apiGroups: [""]
-  resources: [events] # list: why a workload cannot make its next pod
+  resources: [events] # list: to report why a workload cannot create its next pod
   verbs: [create, list]
 - apiGroups: [apps]
   resources: [statefulsets, deployments, replicasets]
   verbs: [get, list, watch]
 - apiGroups: [apps]
-  resources: [statefulsets/status, deployments/status] # an annotation has their controllers try again
+  resources: [statefulsets/status, deployments/status] # to set an annotation that makes their controllers retry
   verbs: [patch]
 - apiGroups: [batch]
-  resources: [jobs] # list: one whose first pod is refused
+  resources: [jobs] # list: to find a Job whose first pod was rejected
   verbs: [get, list]
 - apiGroups: [batch]
-  resources: [cronjobs] # one that has not run yet has no Job
+  resources: [cronjobs] # to find a CronJob that has not created a Job yet
   verbs: [list]
 - apiGroups: [""]
-  resources: [services, persistentvolumeclaims] # objects that a group waits for; of other kinds see quorate-watched
+  resources: [services, persistentvolumeclaims] # objects that a group references; for other kinds, see quorate-watched
   verbs: [get]
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
   verbs: [list]
 {{- end }}
 
-{{/* What every pod of the operator's image has in common. */}}
+{{/* The pod spec fields shared by the operator, the hook Jobs and the test pod. */}}
 {{- define "quorate.pod" -}}
 serviceAccountName: {{ .Values.serviceAccount.name }}
 {{- with .Values.operator.priorityClassName }}
@@ -237,24 +243,24 @@ tolerations: {{- toYaml . | nindent 0 }}
 {{- end }}
 securityContext:
   runAsNonRoot: true
-  {{- /* OpenShift gives each namespace its own, and takes no other. */}}
+  {{- /* OpenShift assigns a range of user IDs to each namespace and rejects any other. */}}
   {{- if not (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
   runAsUser: 65532
   runAsGroup: 65532
   {{- end }}
   seccompProfile: {type: RuntimeDefault}
 volumes:
-- name: tmp # the JVM writes here
+- name: tmp # the JVM needs a writable /tmp
   emptyDir: {sizeLimit: 64Mi}
 {{- end }}
 
-{{/* Agents run from it, too. */}}
+{{/* The image of the operator and the agents. */}}
 {{- define "quorate.image" -}}
 image: "{{ .Values.operator.image.repository }}:{{ .Values.operator.image.tag | default .Chart.AppVersion }}"
 imagePullPolicy: {{ .Values.operator.image.pullPolicy | default "IfNotPresent" }}
 {{- end }}
 
-{{/* And its container. */}}
+{{/* The container fields shared by the operator, the hook Jobs and the test pod. */}}
 {{- define "quorate.container" -}}
 {{ include "quorate.image" . }}
 {{- with .Values.operator.resources }}
@@ -268,12 +274,12 @@ volumeMounts:
 - {name: tmp, mountPath: /tmp}
 {{- end }}
 
-{{/* What a CRD's versions have in common with those that the API server gives back: 1.30 leaves out what it does not know. */}}
+{{/* A CRD's versions in a form that can be compared with the installed CRD. Kubernetes 1.30 drops selectableFields. */}}
 {{- define "quorate.schemas" -}}
 {{- range . }}{{ omit . "selectableFields" | toJson }}{{ end }}
 {{- end }}
 
-{{/* The kubelet's --root-dir. k0s tells by its version, and MicroK8s by a label of its nodes. */}}
+{{/* The kubelet's --root-dir. k0s is detected by its version, and MicroK8s by a node label. */}}
 {{- define "quorate.kubeletFolder" -}}
 {{- $nodes := list }}
 {{- if .Values.agent.kubeletFolder }}{{ .Values.agent.kubeletFolder }}

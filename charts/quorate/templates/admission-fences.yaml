@@ -1,4 +1,4 @@
-# A NodeFence is evidence: the operator asks for it and writes its result; people give their word in their own name.
+# A NodeFence is evidence, so only the operator may write its status, and users may attest only under their own name.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -22,21 +22,21 @@ spec:
   validations:
   - expression: request.?subResource.orValue('') != 'status'
     reason: Forbidden
-    message: "status: only the operator writes what came of a fence"
+    message: "status: only the operator may write the status of a NodeFence"
   - expression: request.operation != 'CREATE' || !has(object.status)
     reason: Forbidden
-    message: "status: only the operator writes what came of a fence; leave it out"
+    message: "status: only the operator may set the status of a NodeFence; remove it from the manifest"
   - expression: request.operation != 'CREATE' || !variables.attested || object.spec.attestation.by == request.userInfo.username
     reason: Forbidden
     messageExpression: >-
-      'spec.attestation.by: must be "' + request.userInfo.username + '", nobody speaks for others; it is "'
+      'spec.attestation.by: must be your own user name "' + request.userInfo.username + '", but is "'
       + object.spec.attestation.by + '"'
-    message: "spec.attestation.by: must be the name of who creates it"
+    message: "spec.attestation.by: must be the name of the user who creates the NodeFence"
   - expression: request.operation != 'CREATE' || !variables.attested || variables.fences.check('attest').allowed()
     reason: Forbidden
-    message: "spec.attestation: needs the verb attest on nodefences.quorate.io, as ClusterRole quorate-attester has it"
+    message: "spec.attestation: requires the verb attest on nodefences.quorate.io, which the ClusterRole quorate-attester grants"
   - expression: request.operation != 'CREATE' || variables.attested || variables.fences.check('fence').allowed()
     reason: Forbidden
-    message: "to have a node fenced needs the verb fence on nodefences.quorate.io, as ClusterRole quorate-attester has it"
+    message: "fencing a node requires the verb fence on nodefences.quorate.io, which the ClusterRole quorate-attester grants"
 ---
 {{ include "quorate.denyBinding" (dict "root" . "name" "quorate-fences") }}

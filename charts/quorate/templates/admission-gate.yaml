@@ -1,5 +1,5 @@
-# The gate is put on by the first policy, or by a webhook (admission-webhook.yaml); the others see to it that it was, and that
-# the operator alone opens it.
+# The first policy, or the webhook in admission-webhook.yaml, adds the scheduling gate to the pods of groups. The other policies
+# verify that the gate was added, and that only the operator removes it.
 {{- if not (include "quorate.webhook" .) }}
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
@@ -20,20 +20,20 @@ spec:
   matchConditions:
   {{- include "quorate.notBound" . | nindent 2 }}
   variables:
-  - name: replaced # where the tolerations stand that ours replace
+  - name: replaced # the indexes of the tolerations that Quorate's tolerations replace
     expression: |-
       object.spec.?tolerations.orValue([]).transformList(i, t,
         t.?effect.orValue('') == 'NoExecute' &&
         t.?key.orValue('') in ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'], i)
   mutations:
-  - patchType: ApplyConfiguration # merges by name: a gate of the pod template stays as it is
+  - patchType: ApplyConfiguration # merges by name: the pod template's own gates are kept
     applyConfiguration:
       expression: |-
         Object{spec: Object.spec{
           schedulingGates: [Object.spec.schedulingGates{name: 'quorate.io/quorum'}]
         }}
-  # The first toleration that matches a taint decides: ours go first, and the 300s ones of DefaultTolerationSeconds go.
-  # Entries are taken out one by one: existing ones cannot be a patch's value (1.37).
+  # The first toleration that matches a taint applies, so insert Quorate's first and remove the 300s tolerations that
+  # DefaultTolerationSeconds adds. They are removed one by one, because existing entries cannot be a patch's value (1.37).
   - patchType: JSONPatch
     jsonPatch:
       expression: |-
@@ -73,27 +73,28 @@ spec:
   validations:
   - expression: object.spec.?nodeName.orValue('') == ''
     messageExpression: >-
-      'spec.nodeName: "' + object.spec.nodeName + '" takes a pod of group "' + object.metadata.labels['quorate.io/group']
-      + '" past the gate quorate.io/quorum; leave spec.nodeName out, Quorate picks the node from the group\'s spec.nodes'
-    message: "spec.nodeName takes the pod past the gate quorate.io/quorum; leave it out, Quorate picks the node"
+      'spec.nodeName: "' + object.spec.nodeName + '" would let a pod of group "' + object.metadata.labels['quorate.io/group']
+      + '" bypass the scheduling gate quorate.io/quorum; remove spec.nodeName, because Quorate chooses the node from the group\'s spec.nodes'
+    message: "spec.nodeName would let the pod bypass the scheduling gate quorate.io/quorum; remove it, because Quorate chooses the node"
   - expression: object.spec.?schedulingGates.orValue([]).exists(g, g.name == 'quorate.io/quorum')
     messageExpression: >-
       'spec.schedulingGates: a pod of group "' + object.metadata.labels['quorate.io/group']
-      + '" needs the gate quorate.io/quorum, and quorate-gate did not put it on;'
-      + ' install the chart again, or add the gate to the pod template'
-    message: "spec.schedulingGates: a pod labelled quorate.io/group needs the gate quorate.io/quorum; add it to the pod template"
+      + '" requires the scheduling gate quorate.io/quorum, but quorate-gate did not add it;'
+      + ' reinstall the chart, or add the gate to the pod template'
+    message: "spec.schedulingGates: a pod with the label quorate.io/group requires the scheduling gate quorate.io/quorum; add it to the pod template"
 ---
 {{ include "quorate.denyBinding" (dict "root" . "name" "quorate-gate-required") }}
 ---
-# The operator's dry run asks whether the gate is put on. The answer is this refusal: it comes before quotas and webhooks,
-# which would refuse the dry run for reasons of their own and leave the question open.
+# The operator creates a pod as a dry run to check that the gate is added. This policy confirms the gate by denying that pod. It
+# runs before quotas and validating webhooks, which could reject the dry run for unrelated reasons. The operator matches the
+# message text (see GateCheck), so the text must not change.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: quorate-gate-check
   labels: {{- include "quorate.labels" . | nindent 4 }}
 spec:
-  failurePolicy: Ignore # then the dry run itself is the answer
+  failurePolicy: Ignore # if the policy fails, the operator checks the dry run's result instead
   matchConstraints:
     {{- include "quorate.podNamespaces" . | nindent 4 }}
     objectSelector:
@@ -134,8 +135,8 @@ spec:
   - expression: object.spec.?schedulingGates.orValue([]).exists(g, g.name == 'quorate.io/quorum')
     reason: Forbidden
     messageExpression: >-
-      'spec.schedulingGates: only the operator removes the gate quorate.io/quorum, when the group may run;'
-      + ' see why it waits: kubectl describe rg.quorate.io ' + oldObject.metadata.?labels[?'quorate.io/group'].orValue('')
-    message: "spec.schedulingGates: only the operator removes the gate quorate.io/quorum; see the conditions of the pod's ResourceGroup"
+      'spec.schedulingGates: only the operator may remove the gate quorate.io/quorum, and does so when the group may run;'
+      + ' to see why the pod is waiting, run kubectl describe rg.quorate.io ' + oldObject.metadata.?labels[?'quorate.io/group'].orValue('')
+    message: "spec.schedulingGates: only the operator may remove the gate quorate.io/quorum; see the conditions of the pod's ResourceGroup"
 ---
 {{ include "quorate.denyBinding" (dict "root" . "name" "quorate-gate-opening") }}

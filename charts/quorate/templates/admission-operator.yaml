@@ -1,5 +1,5 @@
-# The operator's rights are wider than its needs, for RBAC knows neither a dry run nor a label. So whoever takes its place can
-# make no pod, exchange no image, and write no ConfigMap but records.
+# RBAC cannot limit a permission to dry runs or to labeled objects, so the operator has more permissions than it needs. These
+# policies keep a compromised operator from creating pods, changing images, or writing ConfigMaps other than its records.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -19,14 +19,14 @@ spec:
   validations:
   - expression: request.operation != 'CREATE' || request.?dryRun.orValue(false)
     reason: Forbidden
-    message: "Quorate's operator makes no pods, it only rehearses that"
+    message: "the Quorate operator may create pods only as a dry run"
   - expression: >-
       request.operation != 'UPDATE'
       || (object.spec.containers.map(c, c.?image.orValue('')) == oldObject.spec.containers.map(c, c.?image.orValue(''))
       && object.spec.?initContainers.orValue([]).map(c, c.?image.orValue(''))
       == oldObject.spec.?initContainers.orValue([]).map(c, c.?image.orValue('')))
     reason: Forbidden
-    message: "spec.containers: Quorate's operator changes no image"
+    message: "spec.containers: the Quorate operator may not change images"
 ---
 {{ include "quorate.denyBinding" (dict "root" . "name" "quorate-operator-pods") }}
 ---
@@ -51,6 +51,6 @@ spec:
       'quorate.io/record' in object.metadata.?labels.orValue({})
       && (request.operation == 'CREATE' || 'quorate.io/record' in oldObject.metadata.?labels.orValue({}))
     reason: Forbidden
-    message: "metadata.labels: Quorate's operator writes no ConfigMap without quorate.io/record"
+    message: "metadata.labels: the Quorate operator may write only ConfigMaps with the label quorate.io/record"
 ---
 {{ include "quorate.denyBinding" (dict "root" . "name" "quorate-operator-records") }}

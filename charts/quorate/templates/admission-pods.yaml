@@ -1,7 +1,7 @@
-# What marks a pod as an instance of a group, and holds it until it is proven stopped. A write to pods/status can
-# change labels, annotations and finalizers too. A pod that is of no group may be given to one: what runs already is
-# adopted that way, and what cannot be blocks its group instead of running beside it. Until the operator holds it, that can
-# be taken back.
+# These policies protect the labels, annotations and finalizer that tie a pod to its group until it is proven stopped. They also
+# match pods/status, because a status update can change metadata. Adding the group label to a pod without one is allowed: that
+# is how a running pod is adopted, and a pod that cannot be adopted blocks its group instead of running alongside it. The label
+# can be removed again until the operator has added its finalizer.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -11,7 +11,7 @@ spec:
   failurePolicy: Fail
   matchConstraints:
     {{- include "quorate.podNamespaces" . | nindent 4 }}
-    {{- include "quorate.ofGroup" . | nindent 4 }} # the old or the new pod
+    {{- include "quorate.ofGroup" . | nindent 4 }} # matches the old or the new pod
     resourceRules:
     - apiGroups: [""]
       apiVersions: [v1]
@@ -30,7 +30,7 @@ spec:
     messageExpression: >-
       'metadata.labels: {{ . }} of an existing pod cannot change from "'
       + oldObject.metadata.?labels[?'{{ . }}'].orValue('') + '" to "' + object.metadata.?labels[?'{{ . }}'].orValue('')
-      + '", the pod may be running; change the pod template and delete the pod'
+      + '", because the pod might be running; change the pod template and delete the pod'
     message: "metadata.labels: {{ . }} of an existing pod cannot change; change the pod template and delete the pod"
   {{- end }}
 ---
@@ -58,21 +58,21 @@ spec:
   {{- include "quorate.notOperator" . | nindent 2 }}
   validations:
   - expression: request.operation != 'CREATE'
-    message: "metadata.finalizers: a new pod cannot carry quorate.io/stop-proof, the operator puts it on; take it out of the manifest or pod template"
+    message: "metadata.finalizers: a new pod must not have quorate.io/stop-proof, because only the operator may add it; remove it from the manifest or pod template"
   - expression: >-
       request.operation != 'UPDATE'
       || 'quorate.io/stop-proof' in oldObject.metadata.?finalizers.orValue([])
     reason: Forbidden
-    message: "metadata.finalizers: only the operator adds quorate.io/stop-proof; take it out of the change"
+    message: "metadata.finalizers: only the operator may add quorate.io/stop-proof; remove it from your change"
   - expression: >-
       request.operation != 'UPDATE'
       || 'quorate.io/stop-proof' in object.metadata.?finalizers.orValue([])
     reason: Forbidden
     messageExpression: >-
-      'metadata.finalizers: only the operator removes quorate.io/stop-proof, once the pod is proven stopped;'
-      + ' see what proof it waits for: status.inDoubt of ResourceGroup '
+      'metadata.finalizers: only the operator may remove quorate.io/stop-proof, and does so when the pod is proven stopped;'
+      + ' for the missing proof, see status.inDoubt of ResourceGroup '
       + oldObject.metadata.?labels[?'quorate.io/group'].orValue('')
-    message: "metadata.finalizers: only the operator removes quorate.io/stop-proof; see status.inDoubt of the pod's ResourceGroup"
+    message: "metadata.finalizers: only the operator may remove quorate.io/stop-proof; see status.inDoubt of the pod's ResourceGroup"
 ---
 {{ include "quorate.denyBinding" (dict "root" . "name" "quorate-stop-proof") }}
 ---
@@ -99,21 +99,21 @@ spec:
   validations:
   {{- range list "quorate.io/epoch" "quorate.io/group-uid" "quorate.io/record-uid" }}
   - expression: request.operation != 'CREATE' || !('{{ . }}' in object.metadata.?annotations.orValue({}))
-    message: "metadata.annotations: a new pod cannot carry {{ . }}, the operator puts it on; take it out of the manifest or pod template"
+    message: "metadata.annotations: a new pod must not have {{ . }}, because only the operator may set it; remove it from the manifest or pod template"
   - expression: >-
       request.operation != 'UPDATE'
       || object.metadata.?annotations[?'{{ . }}'] == oldObject.metadata.?annotations[?'{{ . }}']
     reason: Forbidden
     messageExpression: >-
-      'metadata.annotations: only the operator changes {{ . }}, here from "'
+      'metadata.annotations: only the operator may change {{ . }}, and this request changes it from "'
       + oldObject.metadata.?annotations[?'{{ . }}'].orValue('') + '" to "'
-      + object.metadata.?annotations[?'{{ . }}'].orValue('') + '"; take it out of the change'
-    message: "metadata.annotations: only the operator changes {{ . }}; take it out of the change"
+      + object.metadata.?annotations[?'{{ . }}'].orValue('') + '"; remove it from your change'
+    message: "metadata.annotations: only the operator may change {{ . }}; remove it from your change"
   {{- end }}
 ---
 {{ include "quorate.denyBinding" (dict "root" . "name" "quorate-epoch") }}
 ---
-# A Binding writes its labels and annotations over the pod's.
+# The API server copies the labels and annotations of a Binding to the pod, which would bypass the policies above.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -137,12 +137,12 @@ spec:
       !['quorate.io/group', 'quorate.io/resource'].exists(l, l in object.metadata.?labels.orValue({}))
       && !['quorate.io/epoch', 'quorate.io/group-uid', 'quorate.io/record-uid'].exists(a, a in object.metadata.?annotations.orValue({}))
     reason: Forbidden
-    message: "metadata: a Binding cannot carry Quorate's labels or annotations, they would replace the pod's; take them out of the Binding"
+    message: "metadata: a Binding must not have Quorate's labels or annotations, because they would overwrite those of the pod; remove them from the Binding"
 ---
 {{ include "quorate.denyBinding" (dict "root" . "name" "quorate-binding") }}
 ---
-# The pod garbage collector calls a pod Failed because its node is gone or out of service, whatever its containers do.
-# Refused, it stops before its delete, and the pod keeps its kubelet's last word.
+# The pod garbage collector marks a pod as Failed when its node is deleted or out of service, even if its containers still run.
+# If that update is denied, the collector does not delete the pod, and the pod keeps the last status that its kubelet reported.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -158,7 +158,7 @@ spec:
       operations: [UPDATE]
       resources: [pods/status]
   matchConditions:
-  - name: pod-garbage-collector # the second name: a controller manager without credentials for each controller
+  - name: pod-garbage-collector # the second name is used by a controller manager without per-controller credentials
     expression: >-
       request.userInfo.username in
       ['system:serviceaccount:kube-system:pod-garbage-collector', 'system:kube-controller-manager']
@@ -168,8 +168,8 @@ spec:
   - expression: object.status.?phase == oldObject.status.?phase
     reason: Forbidden
     messageExpression: >-
-      'status.phase: stays "' + oldObject.status.?phase.orValue('') + '", not "' + object.status.?phase.orValue('')
-      + '", until the kubelet reports or Quorate has other proof that the pod stopped; Quorate then deletes it'
-    message: "status.phase: only the kubelet changes it while the pod carries quorate.io/stop-proof; Quorate deletes the pod when it is proven stopped"
+      'status.phase: cannot change from "' + oldObject.status.?phase.orValue('') + '" to "' + object.status.?phase.orValue('')
+      + '" without a report from the kubelet; Quorate deletes the pod when it is proven stopped'
+    message: "status.phase: only the kubelet may change it while the pod has the finalizer quorate.io/stop-proof; Quorate deletes the pod when it is proven stopped"
 ---
 {{ include "quorate.denyBinding" (dict "root" . "name" "quorate-last-word") }}

@@ -1,4 +1,4 @@
-# Records are the source of truth: the operator alone writes them, and epochs only grow.
+# Records are the source of truth: only the operator may write them, and epochs never decrease.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -8,7 +8,7 @@ spec:
   failurePolicy: Fail
   matchConstraints:
     {{- include "quorate.recordNamespaces" . | nindent 4 }}
-    objectSelector: # the old or the new object has it
+    objectSelector: # matches the old or the new object
       matchExpressions:
       - {key: quorate.io/record, operator: Exists}
     resourceRules:
@@ -19,7 +19,7 @@ spec:
   matchConditions:
   {{- include "quorate.notOperator" . | nindent 2 }}
   variables:
-  # The second name of each: a controller manager without credentials for each controller.
+  # The second name in each list is used by a controller manager without per-controller credentials.
   - name: namespaceController
     expression: >-
       request.userInfo.username in
@@ -31,8 +31,8 @@ spec:
   validations:
   - expression: request.operation != 'CREATE'
     reason: Forbidden
-    message: "metadata.labels: quorate.io/record marks Quorate's own records, only the operator creates them; leave copies of them out, and take the label off what is yours"
-  # The garbage collector keeps owner references and its own finalizers; without that, deletions hang.
+    message: "metadata.labels: quorate.io/record marks Quorate's records, which only the operator may create; do not copy or restore them, and remove the label from your own ConfigMaps"
+  # The garbage collector must be able to update owner references and its own finalizers, or deletions would hang.
   - expression: >-
       request.operation != 'UPDATE' || (variables.garbageCollector
       && object.?data == oldObject.?data && object.?binaryData == oldObject.?binaryData
@@ -41,15 +41,16 @@ spec:
       && oldObject.metadata.?finalizers.orValue([]).all(f,
       !f.startsWith('quorate.io/') || f in object.metadata.?finalizers.orValue([])))
     reason: Forbidden
-    message: "only the operator changes Quorate's records; change the ResourceGroup instead"
-  # A record with a finalizer of the operator's outlives this.
+    message: "only the operator may change Quorate's records; change the ResourceGroup instead"
+  # Even after such a deletion, a record remains until the operator removes its finalizer.
   - expression: request.operation != 'DELETE' || variables.namespaceController || variables.garbageCollector
     reason: Forbidden
-    message: "only the operator deletes Quorate's records, they say what may still be running; delete the ResourceGroup instead"
+    message: "only the operator may delete Quorate's records, because they track which pods might still be running; delete the ResourceGroup instead"
 ---
 {{ include "quorate.denyBinding" (dict "root" . "name" "quorate-records") }}
 ---
-# Holds for the operator too. A rebuilt record (annotation quorate.io/rebuilt changes) may skip epochs, never go back.
+# This policy also applies to the operator. A rebuilt record (the annotation quorate.io/rebuilt changes) may skip epochs, but
+# must not lower the epoch.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -73,7 +74,7 @@ spec:
   variables:
   - name: old
     expression: int(oldObject.data['epoch'])
-  - name: next # -1: no number
+  - name: next # -1 if the value is not a number
     expression: >-
       object.?data[?'epoch'].orValue('').matches('^[0-9]{1,18}$') ? int(object.data['epoch']) : -1
   - name: rebuilt
@@ -83,8 +84,8 @@ spec:
   - expression: >-
       variables.rebuilt ? variables.next >= variables.old : variables.next in [variables.old, variables.old + 1]
     messageExpression: >-
-      'data.epoch: "' + object.?data[?'epoch'].orValue('') + '" after "' + oldObject.data['epoch']
-      + '"; an epoch stays or grows by one, and only a rebuilt record may skip some'
-    message: "data.epoch: an epoch stays or grows by one, and only a rebuilt record may skip some"
+      'data.epoch: "' + object.?data[?'epoch'].orValue('') + '" cannot follow "' + oldObject.data['epoch']
+      + '"; the epoch must stay the same or increase by one, and only a rebuilt record may skip epochs'
+    message: "data.epoch: the epoch must stay the same or increase by one, and only a rebuilt record may skip epochs"
 ---
 {{ include "quorate.denyBinding" (dict "root" . "name" "quorate-record-epoch") }}

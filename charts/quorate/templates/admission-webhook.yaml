@@ -1,5 +1,5 @@
 {{- if include "quorate.webhook" . }}
-# Does what the policy quorate-gate does on newer clusters. While no operator answers, no pod of a group is created.
+# Replaces the policy quorate-gate before Kubernetes 1.36. While no operator responds, the pods of groups cannot be created.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
 metadata:
@@ -17,7 +17,7 @@ webhooks:
   failurePolicy: Fail
   reinvocationPolicy: IfNeeded
   sideEffects: None
-  timeoutSeconds: 3 # an address of a node that was just lost must not keep pods waiting for long
+  timeoutSeconds: 3 # short, because the Service can still point to a replica on a node that was just lost
   {{- include "quorate.podNamespaces" . | nindent 2 }}
   {{- include "quorate.ofGroup" . | nindent 2 }}
   rules:
@@ -60,7 +60,7 @@ metadata:
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: quorate-webhook}
 {{ include "quorate.subjects" . }}
 ---
-# RBAC knows no fields: whoever takes the operator's place can say whom API servers trust, and no more.
+# RBAC cannot limit a permission to one field. This policy lets the operator change only the webhook's caBundle.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -90,7 +90,7 @@ spec:
       && variables.after.?{{ . }} == variables.before.?{{ . }}
       {{- end }}
     reason: Forbidden
-    message: "webhooks: Quorate's operator changes nothing but the caBundle"
+    message: "webhooks: the Quorate operator may change only the caBundle"
 ---
 {{ include "quorate.denyBinding" (dict "root" . "name" "quorate-operator-webhook") }}
 {{- end }}

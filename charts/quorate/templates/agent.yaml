@@ -2,7 +2,7 @@
 {{- $agent := .Values.agent }}
 {{- $kubelet := include "quorate.kubeletFolder" . }}
 {{- $least := dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL") "add" (list "KILL")) | toYaml }}
-# On each node: it lets the pods of a group run only while most nodes of the group's list agree.
+# The agent on each node lets a group's pods run only while a majority of the group's nodes vote for that node.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -13,7 +13,7 @@ spec:
   selector:
     matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: agent}
   updateStrategy:
-    rollingUpdate: {maxSurge: 10%, maxUnavailable: 0} # the new one takes over before the old one ends
+    rollingUpdate: {maxSurge: 10%, maxUnavailable: 0} # the new agent takes over before the old one exits
   template:
     metadata:
       labels:
@@ -23,9 +23,9 @@ spec:
       serviceAccountName: quorate-agent
       automountServiceAccountToken: false
       priorityClassName: system-node-critical
-      hostNetwork: true # what connects pods may be down while nodes reach each other
+      hostNetwork: true # voting must keep working if the pod network fails
       dnsPolicy: ClusterFirstWithHostNet
-      hostPID: true # control groups of version 1 can't end what they hold: each process has to be killed
+      hostPID: true # cgroup v1 has no cgroup.kill, so the agent must signal each process
       terminationGracePeriodSeconds: 40
       nodeSelector:
         {{- merge (dict "kubernetes.io/os" "linux") $agent.nodeSelector | toYaml | nindent 8 }}
@@ -34,7 +34,7 @@ spec:
       imagePullSecrets: {{- toYaml . | nindent 6 }}
       {{- end }}
       securityContext:
-        runAsUser: 0 # for control groups, and the kubelet's folder
+        runAsUser: 0 # to write to cgroups and to the kubelet's directory
         runAsGroup: 0
         seLinuxOptions: {type: spc_t}
         seccompProfile: {type: RuntimeDefault}
@@ -45,10 +45,10 @@ spec:
         command:
         {{- include "quorate.smallJava" "agent" | nindent 8 }}
         - -XX:TieredStopAtLevel=1
-        - -Xms8m # it grows when it has to
+        - -Xms8m # the heap grows on demand
         - -Xmx24m
-        - -Dio.netty.allocator.type=unpooled # a kubelet asks seldom
-        - -Dio.netty.tmpdir=/quorate # nothing is written there
+        - -Dio.netty.allocator.type=unpooled # CSI calls are rare, so a buffer pool would waste memory
+        - -Dio.netty.tmpdir=/quorate # Netty needs an existing directory, but writes nothing to it
         - --enable-native-access=ALL-UNNAMED
         - --sun-misc-unsafe-memory-access=allow
         - -cp
@@ -69,7 +69,9 @@ spec:
           value: /host/cgroup
         - name: QUORATE_LOG_FORMAT
           value: {{ .Values.operator.logFormat | default "text" }}
-        - name: MALLOC_ARENA_MAX # the C library's, one for each thread otherwise
+        - name: QUORATE_LOG_LEVEL
+          value: {{ $agent.logLevel | default "info" }}
+        - name: MALLOC_ARENA_MAX # glibc would otherwise create a malloc arena per thread
           value: "1"
         {{- include "quorate.lasts" . | nindent 8 }}
         resources: {{- toYaml $agent.resources | nindent 10 }}
@@ -78,12 +80,12 @@ spec:
         - {name: identity, mountPath: /var/run/secrets/quorate, readOnly: true}
         - {name: kubelet, mountPath: {{ $kubelet }}}
         {{- include "quorate.brake" . | nindent 8 }}
-      - name: guard # halts what may not run any more, whatever becomes of the agent
+      - name: guard # freezes the cgroups of pods whose permit has expired, even if the agent hangs or crashes
         {{- include "quorate.image" . | nindent 8 }}
         securityContext: {{- $least | nindent 10 }}
         command:
         {{- include "quorate.smallJava" "guard" | nindent 8 }}
-        - -Xint # it does little
+        - -Xint # the guard does too little work to need the JIT compiler
         - -XX:StringTableSize=512
         - -Xms1m
         - -Xmn512k
@@ -92,12 +94,15 @@ spec:
         - /quorate/quorate-guard.jar
         - io.quorate.agent.Guard
         args: [/run/quorate, /host/cgroup]
+        env:
+        - name: QUORATE_LOG_LEVEL
+          value: {{ $agent.logLevel | default "info" }}
         {{- include "quorate.lasts" . | nindent 8 }}
         resources: {{- toYaml $agent.guardResources | nindent 10 }}
         volumeMounts:
         {{- include "quorate.brake" . | nindent 8 }}
       volumes:
-      - name: home # what the node has promised outlasts its boots
+      - name: home # the node's votes must survive a reboot
         hostPath: {path: {{ $agent.folder }}, type: DirectoryOrCreate}
       - name: permits
         hostPath: {path: /run/quorate, type: DirectoryOrCreate}
@@ -109,11 +114,11 @@ spec:
         projected:
           sources:
           - serviceAccountToken: {audience: quorate, path: token}
-          - configMap: # the operator makes it, and the first agents wait for that
+          - configMap: # created by the operator; the first agents wait until it exists
               name: quorate-agents
               items: [{key: ca.crt, path: ca.crt}]
 ---
-# It has no rights: the operator tells it what it has to know.
+# This account has no permissions. The agents get everything that they need from the operator.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -135,7 +140,7 @@ subjects:
 - {kind: ServiceAccount, name: quorate-agent, namespace: {{ .Release.Namespace }}}
 {{- end }}
 ---
-# By a volume of this kind a kubelet asks before it starts a pod.
+# The agent is a CSI driver. The kubelet must mount the agent's inline volume before it starts a group's pod.
 apiVersion: storage.k8s.io/v1
 kind: CSIDriver
 metadata:
@@ -157,7 +162,7 @@ metadata:
   labels: {{- include "quorate.labels" . | nindent 4 }}
 spec:
   failurePolicy: Fail
-  reinvocationPolicy: IfNeeded # containers that others add get it, too
+  reinvocationPolicy: IfNeeded # also mounts the volume in containers that other admission plugins add
   paramKind: {apiVersion: storage.k8s.io/v1, kind: CSIDriver}
   matchConstraints:
     {{- include "quorate.podNamespaces" . | nindent 4 }}
@@ -169,9 +174,9 @@ spec:
       resources: [pods]
   matchConditions:
   {{- include "quorate.notBound" . | nindent 2 }}
-  - name: agents-are-there # the operator has heard one: where none is allowed, no pod waits for them
+  - name: agents-are-there # an agent has connected; in a cluster that runs no agents, pods must not wait for one
     expression: params.metadata.?annotations[?'quorate.io/agents'].orValue('') == 'heard'
-  - name: processes-of-the-node # those of a virtual machine are not halted with their control group
+  - name: processes-of-the-node # freezing the cgroup might not stop the processes in a sandbox or virtual machine
     expression: object.spec.?runtimeClassName.orValue('') == '' && object.spec.?os.?name.orValue('linux') == 'linux'
   mutations:
   - patchType: ApplyConfiguration # merges by name
@@ -193,7 +198,7 @@ spec:
   paramRef: {name: quorate.io, parameterNotFoundAction: Allow}
 {{- end }}
 ---
-# Whose token is this? And the volumes of what a node has halted by itself are taken away from it.
+# Lets the operator authenticate the agents' tokens, annotate the CSIDriver, and detach the volumes of a self-fenced pod.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

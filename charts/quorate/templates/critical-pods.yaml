@@ -6,7 +6,7 @@
 {{- $classes = append $classes "system-node-critical" | uniq }}
 {{- end }}
 {{- if $classes }}
-# Some clusters, GKE's among them, take critical pods only in namespaces with a quota for them. This one limits nothing.
+# Some clusters, such as GKE, admit critical pods only in namespaces that have a quota for them. This quota sets no real limit.
 apiVersion: v1
 kind: ResourceQuota
 metadata:

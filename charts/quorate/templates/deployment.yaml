@@ -16,17 +16,17 @@ spec:
         app.kubernetes.io/component: operator
     spec:
       {{- include "quorate.pod" . | nindent 6 }}
-      topologySpreadConstraints: # the loss of one node must not take every replica
+      topologySpreadConstraints: # the loss of one node must not take down every replica
       - maxSkew: 1
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
         labelSelector:
           matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: operator}
-        matchLabelKeys: [pod-template-hash] # those of an upgrade do not count what they replace
+        matchLabelKeys: [pod-template-hash] # during an upgrade, ignore the pods that are being replaced
       containers:
       - name: operator
         env:
-        - name: JAVA_TOOL_OPTIONS # a thread that ran out of memory is missed by nobody but its groups
+        - name: JAVA_TOOL_OPTIONS # exit when out of memory: otherwise a thread could die and leave its groups unmanaged
           value: -XX:MaxRAMPercentage=60 -XX:+UseSerialGC -XX:+UseStringDeduplication -XX:TieredStopAtLevel=1 -XX:+ExitOnOutOfMemoryError
         - name: QUORATE_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
@@ -44,6 +44,8 @@ spec:
           value: {{ .Values.operator.massSilenceDelay | quote }}
         - name: QUORATE_LOG_FORMAT
           value: {{ .Values.operator.logFormat | default "text" }}
+        - name: QUORATE_LOG_LEVEL
+          value: {{ .Values.operator.logLevel | default "info" }}
         {{- if include "quorate.webhook" . }}
         - name: QUORATE_WEBHOOK_PORT
           value: "10250"
@@ -66,8 +68,8 @@ spec:
         - {name: agents, containerPort: 8443}
         {{- end }}
         {{- if include "quorate.webhook" . }}
-        - {name: webhook, containerPort: 10250} # where firewalls of clouds let API servers reach nodes anyway
-        lifecycle: {preStop: {sleep: {seconds: 5}}} # until API servers ask another replica
+        - {name: webhook, containerPort: 10250} # cloud firewalls already let API servers reach this port on the nodes
+        lifecycle: {preStop: {sleep: {seconds: 5}}} # keep serving until the API servers have switched to another replica
         {{- end }}
         livenessProbe:
           httpGet: {path: /healthz, port: http}

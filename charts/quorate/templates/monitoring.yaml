@@ -1,8 +1,8 @@
-{{- /* What a release from before these values has with --reuse-values. */}}
+{{- /* Defaults for an upgrade with --reuse-values from a release that did not have these values. */}}
 {{- $monitoring := merge (dict) (.Values.monitoring | default dict) (dict "interval" "30s" "runbook" "docs/runbook.md") }}
 {{- if $monitoring.enabled }}
 {{- if not (regexMatch "^([1-9][0-9]?|1[01][0-9]|120)s$" $monitoring.interval) }}
-{{- fail (printf "monitoring.interval: %q is out of range; from 1s to 120s" $monitoring.interval) }}
+{{- fail (printf "monitoring.interval: %q is out of range; it must be from 1s to 120s" $monitoring.interval) }}
 {{- end }}
 {{- if .Values.operator.enabled }}
 apiVersion: monitoring.coreos.com/v1
@@ -19,7 +19,7 @@ spec:
   podMetricsEndpoints:
   - port: http
     interval: {{ $monitoring.interval }}
-    honorLabels: true # the label namespace is that of the group, not of the operator
+    honorLabels: true # keeps the namespace label of a group's metrics, instead of the operator's namespace
 ---
 {{- end }}
 apiVersion: monitoring.coreos.com/v1

@@ -1,5 +1,5 @@
-{{- if .Values.operator.enabled }}
-# API servers and the nodes' agents reach the operator, also where the namespace lets nothing in by default. It forbids nothing.
+{{- if include "quorate.networkPolicy" . }}
+# Allows all ingress to the operator, so that API servers and agents reach it in a namespace that denies ingress by default.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -16,10 +16,10 @@ rules:
   resources: [nodes]
   verbs: [get, list, watch]
 - apiGroups: [""]
-  resources: [persistentvolumes] # from which nodes those of a group can be reached
+  resources: [persistentvolumes] # to find out which nodes can reach a group's volumes
   verbs: [get]
 {{- if .Values.fencing.outOfService }}
-# The out-of-service taint on nodes that were fenced, and what is left of their last boot.
+# To set the out-of-service taint on a fenced node, and to remove it when its old pods and volume attachments are gone.
 - apiGroups: [""]
   resources: [nodes]
   verbs: [patch]
@@ -37,7 +37,7 @@ rules:
   resources: [nodefences/status]
   verbs: [update]
 - apiGroups: [quorate.io]
-  resources: [nodefences/finalizers] # a fencing Job names its fence as owner
+  resources: [nodefences/finalizers] # a fencing Job has an owner reference to its NodeFence
   verbs: [update]
 - apiGroups: [quorate.io]
   resources: [fencingmethods]
@@ -77,7 +77,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: quorate-operato
 {{ include "quorate.subjects" $ }}
 {{- end }}
 ---
-# Heartbeats of the nodes.
+# To read the nodes' heartbeats.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -98,9 +98,9 @@ metadata:
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: quorate-heartbeats}
 {{ include "quorate.subjects" . }}
 ---
-# Remediation objects of other operators: label a ClusterRole that allows get, list, watch, create and delete of their
-# kind, and get of its template, with quorate.io/remediation: "true". Without list and watch no group leaves a node before
-# somebody else reboots it.
+# Aggregates the permissions for the remediation objects of other operators. Add the label quorate.io/remediation: "true" to a
+# ClusterRole that allows get, list, watch, create and delete on the remediation kind, and get on its template kind. Without list
+# and watch, groups cannot leave a node before another operator reboots it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -108,7 +108,7 @@ metadata:
   labels: {{- include "quorate.labels" . | nindent 4 }}
 aggregationRule:
   clusterRoleSelectors:
-  - matchLabels: {quorate.io/remediation: "true"} # no rules: they are Kubernetes' own, and an upgrade would fight for them
+  - matchLabels: {quorate.io/remediation: "true"} # no rules field: Kubernetes manages it, and an upgrade would cause a conflict
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -118,8 +118,8 @@ metadata:
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: quorate-remediation}
 {{ include "quorate.subjects" . }}
 ---
-# Objects that groups wait for (spec.resources[].ref), of kinds that the operator may not read by itself: label a
-# ClusterRole that allows get of their kind with quorate.io/watched: "true".
+# Aggregates the permissions for additional kinds that groups reference in spec.resources[].ref. Add the label
+# quorate.io/watched: "true" to a ClusterRole that allows get on the kind.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -150,7 +150,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: quorate-
 {{ include "quorate.subjects" $ }}
 {{- end }}
 ---
-# For people who may say that a node is off (kubectl quorate confirm-stopped), or have one fenced. Bind it to them.
+# Bind this role to users who may confirm that a node is off (kubectl quorate confirm-stopped) or fence a node manually.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -170,7 +170,7 @@ rules:
   resources: [leases]
   verbs: [get]
 ---
-# For people who may move groups by hand, and look at them. Bind it to them in their namespaces.
+# Bind this role, in their namespaces, to users who may view groups and move them with a Relocation.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -184,7 +184,7 @@ rules:
   resources: [resourcegroups]
   verbs: [get, list, watch]
 ---
-# Events about objects without a namespace.
+# Events about cluster-scoped objects are stored in the default namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -205,7 +205,7 @@ metadata:
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: quorate-events}
 {{ include "quorate.subjects" . }}
 ---
-# Leader election, node and cluster records, fencing Jobs.
+# For leader election, node and cluster records, and fencing Jobs.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -214,7 +214,7 @@ metadata:
   labels: {{- include "quorate.labels" . | nindent 4 }}
 rules:
 - apiGroups: [coordination.k8s.io]
-  resources: [leases] # update: without it the SDK does not begin, though it only patches
+  resources: [leases] # update: the Java Operator SDK checks for it at startup, although it only patches
   verbs: [get, create, update, patch]
 - apiGroups: [""]
   resources: [configmaps]
@@ -226,7 +226,7 @@ rules:
   resources: [jobs]
   verbs: [get, create, delete]
 - apiGroups: [""]
-  resources: [pods] # where a fencing Job waits
+  resources: [pods] # to find the node of a fencing Job's pod
   verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1,6 +1,6 @@
 {{- if or (include "quorate.webhook" .) (include "quorate.agent" .) }}
-# What the replicas alone know: the authority that signs what they show, and what the keys of groups are made of. The operator
-# fills it in.
+# Holds the certificate authority that signs the operator's serving certificates, and the secret from which the HMAC keys of
+# groups are derived. The operator generates the contents.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,5 +1,5 @@
 {{- if .Values.operator.enabled }}
-# Before anything is taken away: refuses while groups are left, whose pods could not come to an end any more.
+# Fails the uninstall while groups remain, because without the operator nothing would remove the finalizers from their pods.
 apiVersion: batch/v1
 kind: Job
 metadata:

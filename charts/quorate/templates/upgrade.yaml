@@ -1,6 +1,6 @@
 {{- if .Values.operator.enabled }}
-{{- /* Helm itself makes what is in crds/, and never changes it; an uninstall leaves it, for the next install to find.
-       Where Helm does not ask the cluster, as for Argo CD, nothing is found. */}}
+{{- /* Helm creates the CRDs in crds/ but never upgrades or deletes them, so even an install can find outdated CRDs.
+       If Helm does not query the cluster, as under Argo CD, lookup finds nothing and the Job always runs. */}}
 {{- $names := list }}
 {{- $due := false }}
 {{- range $path, $_ := .Files.Glob "crds/*.yaml" }}
@@ -17,8 +17,8 @@
 {{- $hook := dict "helm.sh/hook" "pre-install,pre-upgrade" "helm.sh/hook-output-log-policy" "hook-failed"
     "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" }}
 {{- $rights := merge (dict "helm.sh/hook-weight" "-1") $hook }}
-# This version's CRDs, before anything else is changed. The Job runs the new image: if that cannot be pulled, the upgrade
-# ends here, and the old version goes on. Its rights come before it, and go with it.
+# Applies this version's CRDs before anything else changes. The Job runs the new image, so if that image cannot be pulled, the
+# upgrade fails here and the old version keeps running. The Job's RBAC objects are hooks too: created before it, deleted with it.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -28,7 +28,7 @@ metadata:
   annotations: {{- toYaml $hook | nindent 4 }}
 spec:
   backoffLimit: 0
-  activeDeadlineSeconds: 900 # longer than Helm waits: the pod tells why it has not started
+  activeDeadlineSeconds: 900 # longer than Helm's timeout, so that the pod remains to show why it did not start
   template:
     metadata:
       labels: {{- list (include "quorate.labels" .) (include "quorate.alone" .) | join "\n" | nindent 8 }}
@@ -37,7 +37,7 @@ spec:
       restartPolicy: Never
       {{- $values := deepCopy .Values }}
       {{- $_ := set $values.serviceAccount "name" "quorate-apply-crds" }}
-      {{- if .Release.IsInstall }}{{- /* A critical pod may need a quota, which is not there yet. */}}
+      {{- if .Release.IsInstall }}{{- /* A critical pod can require a ResourceQuota, which does not exist yet. */}}
       {{- $_ = unset $values.operator "priorityClassName" }}
       {{- end }}
       {{- $root := dict "Values" $values "Capabilities" .Capabilities "Chart" .Chart "Release" .Release }}

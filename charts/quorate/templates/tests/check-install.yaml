@@ -1,5 +1,5 @@
 {{- if .Values.operator.enabled }}
-# helm test: whether an operator leads, and new pods of groups are put behind the gate.
+# helm test checks that an operator is the leader, and that new pods of groups get the scheduling gate.
 apiVersion: v1
 kind: Pod
 metadata:

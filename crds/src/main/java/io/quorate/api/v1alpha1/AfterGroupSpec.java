@@ -5,4 +5,4 @@ import io.fabric8.generator.annotation.Required;
 
 /** A group that comes first. */
 public record AfterGroupSpec(
-        @Required @JsonPropertyDescription("Name of a ResourceGroup in the same namespace.") String group) {}
+        @Required @JsonPropertyDescription("The name of a ResourceGroup in the same namespace.") String group) {}

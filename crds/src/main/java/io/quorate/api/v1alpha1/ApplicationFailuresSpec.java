@@ -5,6 +5,6 @@ import io.fabric8.generator.annotation.Required;
 
 /** How many failures are too many: containers that restart, and pods that end. */
 public record ApplicationFailuresSpec(
-        @Required @JsonPropertyDescription("Failures after which the node is left: 1 to 100.") Integer limit,
-        @JsonPropertyDescription("How long each of them counts: 1m to 24h.") String window,
-        @JsonPropertyDescription("How long the node is avoided afterwards: 1m to 168h.") String avoidFor) {}
+        @Required @JsonPropertyDescription("The number of failures (container restarts and terminated pods) after which the group leaves the node: 1 to 100.") Integer limit,
+        @JsonPropertyDescription("How long each failure counts toward the limit: 1m to 24h.") String window,
+        @JsonPropertyDescription("How long the group avoids the node after it has reached the limit: 1m to 168h.") String avoidFor) {}

@@ -5,5 +5,5 @@ import io.fabric8.generator.annotation.Required;
 
 /** A person's word that a boot of a node has ended. */
 public record AttestationSpec(
-        @Required @JsonPropertyDescription("Who says so: the name under which the API server knows the person.") String by,
-        @Required @JsonPropertyDescription("How the person knows, for those who look later: powered off at the PDU.") String statement) {}
+        @Required @JsonPropertyDescription("The user who makes this statement. It must be the user name that the API server authenticates.") String by,
+        @Required @JsonPropertyDescription("How the user knows that the machine is off, for the audit trail. For example: powered off at the PDU.") String statement) {}

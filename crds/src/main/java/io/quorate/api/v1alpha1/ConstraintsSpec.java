@@ -5,6 +5,6 @@ import java.util.List;
 
 /** What the group asks of other groups of its namespace. */
 public record ConstraintsSpec(
-        @JsonPropertyDescription("Groups that must be active and ready before this one starts; it is not stopped when they are.") List<AfterGroupSpec> startAfter,
-        @JsonPropertyDescription("Groups whose node this one is to be on; it follows them.") List<NeighbourSpec> sameNode,
-        @JsonPropertyDescription("Groups that this one is not to be on a node with; if they are, the one of lower priority leaves.") List<NeighbourSpec> differentNode) {}
+        @JsonPropertyDescription("Groups that must be active and ready before this group starts. This group keeps running if they stop later.") List<AfterGroupSpec> startAfter,
+        @JsonPropertyDescription("Groups on whose node this group runs. This group follows them when they move.") List<NeighbourSpec> sameNode,
+        @JsonPropertyDescription("Groups with which this group must not share a node. If two such groups share a node anyway, the one with the lower priority leaves.") List<NeighbourSpec> differentNode) {}

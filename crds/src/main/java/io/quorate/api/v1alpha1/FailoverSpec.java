@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /** When and how the group leaves a node. */
 public record FailoverSpec(
-        @JsonPropertyDescription("NextInOrder: to the next owner in order that can take over. LeastLoaded: to the one of whose CPU or memory, whichever is scarcer, other pods request least. Never: the group waits for its node.") FailoverKind policy,
-        @JsonPropertyDescription("How long a node is silent before the group believes in its loss: 12s to 1h, e.g. 20s or 1m30s. The operator's own setting is the lower limit.") String gracePeriod,
-        @JsonPropertyDescription("How long an instance that was ready may be not ready, from 10s to 24h; then the group moves to the next owner, if there is one. Absent: as long as it takes.") String notReadyFor,
-        @JsonPropertyDescription("Failures of the application after which the group leaves a node; absent: they alone never move it.") ApplicationFailuresSpec applicationFailures) {}
+        @JsonPropertyDescription("NextInOrder: the group moves to the first eligible owner in spec.nodes. LeastLoaded: it moves to the owner on which other pods request the smallest share of CPU or memory, whichever is scarcer there. Never: it waits for its node to return.") FailoverKind policy,
+        @JsonPropertyDescription("How long a node must miss its heartbeats, or be not Ready, before the group treats it as lost: 12s to 1h, for example 20s or 1m30s. The chart value operator.nodeDownAfter is the lower limit. If this is 20s or less, a group with agents leaves a node earlier, as soon as the node has lost its votes.") String gracePeriod,
+        @JsonPropertyDescription("How long an instance that has been ready may be not ready before the group moves to the next eligible owner: 10s to 24h. If unset, the group does not move for this reason.") String notReadyFor,
+        @JsonPropertyDescription("Moves the group to another owner after repeated application failures. If unset, application failures alone never move the group.") ApplicationFailuresSpec applicationFailures) {}

@@ -10,6 +10,6 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record FencingMethodStatus(
-        @JsonPropertyDescription("Generation of the spec that this status speaks of.") Long observedGeneration,
-        @JsonPropertyDescription("How many nodes it selects.") Integer nodes,
-        @JsonPropertyDescription("Ready: False says what keeps it from fencing a node, and what would help.") List<Condition> conditions) {}
+        @JsonPropertyDescription("The generation of the spec on which this status is based.") Long observedGeneration,
+        @JsonPropertyDescription("The number of nodes that the method selects.") Integer nodes,
+        @JsonPropertyDescription("The condition Ready reports whether the method can be used. If it is False, its message gives the cause and the remedy.") List<Condition> conditions) {}

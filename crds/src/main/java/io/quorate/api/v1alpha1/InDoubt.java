@@ -8,11 +8,11 @@ import java.util.List;
 /** An instance that may still run, and what would settle it. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record InDoubt(@JsonPropertyDescription("Name of its pod.") String pod,
-        @JsonPropertyDescription("Uid of its pod.") String podUID,
-        @JsonPropertyDescription("Entry of spec.resources that it is an instance of; main if there are none.") String resource,
-        @JsonPropertyDescription("Node on which it may run.") String node,
-        @JsonPropertyDescription("Boot of the node that must have ended.") String bootID,
-        @JsonPropertyDescription("The machine that it was let through for.") MachineSpec machine,
-        @JsonPropertyDescription("Evidence that this group accepts for it.") List<String> accepts,
-        @JsonPropertyDescription("NodeFence that was asked to prove that it has stopped; absent if there is none.") String nodeFence) {}
+public record InDoubt(@JsonPropertyDescription("The name of the pod.") String pod,
+        @JsonPropertyDescription("The UID of the pod.") String podUID,
+        @JsonPropertyDescription("The entry of spec.resources to which the pod belongs, or main if spec.resources is unset.") String resource,
+        @JsonPropertyDescription("The node on which the pod might still be running.") String node,
+        @JsonPropertyDescription("The ID of the boot that must be proven to have ended.") String bootID,
+        @JsonPropertyDescription("The machine for which the pod was admitted.") MachineSpec machine,
+        @JsonPropertyDescription("The kinds of evidence that the group accepts for this pod.") List<String> accepts,
+        @JsonPropertyDescription("The name of the NodeFence that was created to prove that the pod has stopped. Unset if there is none.") String nodeFence) {}

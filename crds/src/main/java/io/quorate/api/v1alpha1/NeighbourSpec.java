@@ -5,5 +5,5 @@ import io.fabric8.generator.annotation.Required;
 
 /** A group that is wanted, or not wanted, on the same node. */
 public record NeighbourSpec(
-        @Required @JsonPropertyDescription("Name of a ResourceGroup in the same namespace.") String group,
-        @JsonPropertyDescription("Required: rather not at all than otherwise. Preferred: if an owner can have it so.") Strength strength) {}
+        @Required @JsonPropertyDescription("The name of a ResourceGroup in the same namespace.") String group,
+        @JsonPropertyDescription("Required: the group does not start on a node that violates the constraint. Preferred: nodes that satisfy the constraint are tried first.") Strength strength) {}

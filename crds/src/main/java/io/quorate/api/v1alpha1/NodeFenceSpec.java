@@ -6,10 +6,10 @@ import io.fabric8.generator.annotation.Required;
 import java.util.List;
 
 /** What is asked: whether this boot of this machine has ended. */
-public record NodeFenceSpec(@Required @JsonPropertyDescription("Name of the node.") String node,
-        @Required @JsonProperty("bootID") @JsonPropertyDescription("The boot that is to have ended: status.nodeInfo.bootID of the Node, or of the doubtful instance.") String bootId,
-        @JsonPropertyDescription("The machine; another one may have taken the node's name.") MachineSpec machine,
-        @Required @JsonPropertyDescription("Uids of pods that were deleted before this was asked for; it is evidence for these alone, for the next boot starts what was not deleted.") List<String> covers,
-        @JsonPropertyDescription("Why the operator asks, in one word.") String reason,
-        @JsonPropertyDescription("Of the group that asks: where many nodes are lost together, the highest are fenced first. Absent: 0.") Integer priority,
-        @JsonPropertyDescription("A person says that the boot has ended; no method is used then.") AttestationSpec attestation) {}
+public record NodeFenceSpec(@Required @JsonPropertyDescription("The name of the node.") String node,
+        @Required @JsonProperty("bootID") @JsonPropertyDescription("The ID of the boot that must end: the Node's status.nodeInfo.bootID, or the bootID in a group's status.inDoubt.") String bootId,
+        @JsonPropertyDescription("Identifies the machine, because another machine can take over the node's name.") MachineSpec machine,
+        @Required @JsonPropertyDescription("The UIDs of pods that were deleted before this NodeFence was created. The fence is evidence only for these pods, because after a reboot the kubelet restarts any pod that was not deleted.") List<String> covers,
+        @JsonPropertyDescription("The machine-readable reason why the fence was requested.") String reason,
+        @JsonPropertyDescription("The priority of the requesting group. If many nodes are lost at once, the highest priorities are fenced first. Defaults to 0.") Integer priority,
+        @JsonPropertyDescription("An administrator's confirmation that the boot has ended. If set, no FencingMethod is used.") AttestationSpec attestation) {}

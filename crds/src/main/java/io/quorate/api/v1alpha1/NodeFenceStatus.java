@@ -10,9 +10,9 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record NodeFenceStatus(
-        @JsonPropertyDescription("Generation of the spec that this status speaks of.") Long observedGeneration,
-        @JsonPropertyDescription("When the first attempt began.") String startTime,
-        @JsonPropertyDescription("When it was decided.") String completionTime,
-        @JsonPropertyDescription("Of a person's word: when the node's Lease was last renewed, as of when the operator first saw it. Another renewal since shows that the machine has run.") String leaseRenewTime,
-        @JsonPropertyDescription("What was tried, in order.") List<FenceAttempt> attempts,
-        @JsonPropertyDescription("Succeeded: True is evidence, Unknown is under way, False is not to be believed. Reconciling while it is under way, and Stalled when it has failed, are for tools.") List<Condition> conditions) {}
+        @JsonPropertyDescription("The generation of the spec on which this status is based.") Long observedGeneration,
+        @JsonPropertyDescription("The time at which the first attempt started.") String startTime,
+        @JsonPropertyDescription("The time at which the fence succeeded or failed.") String completionTime,
+        @JsonPropertyDescription("For an attestation: the last renewal time of the node's Lease when the operator first saw the attestation. A later renewal shows that the machine was still running.") String leaseRenewTime,
+        @JsonPropertyDescription("The fencing attempts, in the order in which they were made.") List<FenceAttempt> attempts,
+        @JsonPropertyDescription("The condition Succeeded is True if the fence counts as evidence, Unknown while it is in progress, and False if it failed or was contradicted. For deployment tools, Reconciling is set while the fence is in progress, and Stalled if it has failed.") List<Condition> conditions) {}

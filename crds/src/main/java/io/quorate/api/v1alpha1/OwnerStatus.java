@@ -8,12 +8,12 @@ import io.fabric8.generator.annotation.Required;
 /** One owner's vote, and whether it could take over. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record OwnerStatus(@Required @JsonPropertyDescription("Name of the node.") String node,
-        @JsonPropertyDescription("Whether the node counts towards quorum.") Vote vote,
-        @JsonPropertyDescription("Whether the group is, or could become, active there now.") TakeOver takeOver,
-        @JsonPropertyDescription("Why it could take over, or could not, in one word.") String reason,
-        @JsonPropertyDescription("The same for people; empty if there is nothing to add.") String message,
-        @JsonPropertyDescription("Until when the group keeps off it after failures there; absent if it does not.") String avoidedUntil) {
+public record OwnerStatus(@Required @JsonPropertyDescription("The name of the node.") String node,
+        @JsonPropertyDescription("Whether the node counts toward quorum.") Vote vote,
+        @JsonPropertyDescription("Active: the group is active on this node. Ready: the node could take over the group now. Impossible: it could not.") TakeOver takeOver,
+        @JsonPropertyDescription("The machine-readable reason why the node could or could not take over.") String reason,
+        @JsonPropertyDescription("A human-readable explanation of the reason. Empty if there is nothing to add.") String message,
+        @JsonPropertyDescription("The time until which the group avoids this node after failures there. Unset if the node is not avoided.") String avoidedUntil) {
 
     /** Counts or not. */
     public enum Vote {

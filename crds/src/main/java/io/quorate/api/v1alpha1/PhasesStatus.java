@@ -8,8 +8,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record PhasesStatus(
-        @JsonPropertyDescription("From the last sign of life of the node that was left to the decision to leave it.") String detect,
-        @JsonPropertyDescription("From the decision to leave to the proof that everything had stopped, or, where that did not come, until a fence was asked for.") String stop,
-        @JsonPropertyDescription("From when a fence was asked for to the claim, for which the node had to be proven off; absent where none was needed.") String fence,
-        @JsonPropertyDescription("From the claim to readiness.") String start,
-        @JsonPropertyDescription("All of that together.") String total) {}
+        @JsonPropertyDescription("The time from the last heartbeat of the previous node to the decision to leave it.") String detect,
+        @JsonPropertyDescription("The time from the decision to leave until all pods were proven stopped or, if that proof did not come, until a fence was requested.") String stop,
+        @JsonPropertyDescription("The time from the fence request to the new claim. Unset if no fence was needed.") String fence,
+        @JsonPropertyDescription("The time from the new claim until the group was ready.") String start,
+        @JsonPropertyDescription("The sum of all phases.") String total) {}

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /** Quorum of the group's own nodes. */
 public record QuorumSpec(
-        @JsonPropertyDescription("Majority: more than half of spec.nodes must be online. AtLeastOne: one is enough. MinimumOnline: as many as minimumOnline says. SufficientResources: expression decides.") QuorumRule rule,
-        @JsonPropertyDescription("Owners that must be online; with rule MinimumOnline.") Integer minimumOnline,
-        @JsonPropertyDescription("With rule SufficientResources: a condition in CEL over online, the owners that are online, each with name, labels and allocatable (bytes, cores), like online.map(o, o.allocatable.memory).sum() >= quantity('64Gi'). The more owners, the sooner it should be true.") String expression,
-        @JsonPropertyDescription("None, or ControlPlane: with an even number of owners the control plane has a vote too; with rule Majority.") Witness witness,
-        @JsonPropertyDescription("When quorum is lost. Suspend: stop the group, resume when it is back. Freeze: leave what runs, start and move nothing.") OnLoss onLoss) {}
+        @JsonPropertyDescription("Majority: more than half of spec.nodes must be online. AtLeastOne: one online owner is enough. MinimumOnline: at least minimumOnline owners must be online. SufficientResources: expression must be true.") QuorumRule rule,
+        @JsonPropertyDescription("The number of owners that must be online. Required with the rule MinimumOnline.") Integer minimumOnline,
+        @JsonPropertyDescription("A CEL expression that decides whether the group has quorum. Required with the rule SufficientResources. The variable online lists the online owners, each with name, labels and allocatable (in bytes and cores). For example: online.map(o, o.allocatable.memory).sum() >= quantity('64Gi'). If the expression is true for a set of owners, it must remain true when more owners come online.") String expression,
+        @JsonPropertyDescription("None: only owners count toward quorum. ControlPlane: if the number of owners is even, the control plane has one vote; this requires the rule Majority.") Witness witness,
+        @JsonPropertyDescription("What happens when the group loses quorum. Suspend: Quorate stops the group, and resumes it when quorum returns. Freeze: running pods keep running, and nothing is started or moved.") OnLoss onLoss) {}

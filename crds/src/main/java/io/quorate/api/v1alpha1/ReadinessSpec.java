@@ -5,4 +5,4 @@ import io.fabric8.generator.annotation.Required;
 
 /** When an object counts as ready. */
 public record ReadinessSpec(
-        @Required @JsonPropertyDescription("A condition in CEL over object, as the API server shows it, like has(object.spec.clusterIP). What it asks for and is not there makes it not ready.") String expression) {}
+        @Required @JsonPropertyDescription("A CEL expression over the variable object, which holds the referenced object. For example: has(object.spec.clusterIP). If the expression reads a field that is absent, the object is not ready.") String expression) {}

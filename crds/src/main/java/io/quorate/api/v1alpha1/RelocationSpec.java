@@ -5,8 +5,8 @@ import io.fabric8.generator.annotation.Required;
 
 /** What is asked; exactly one of {@code to} and {@code awayFrom}. */
 public record RelocationSpec(
-        @Required @JsonPropertyDescription("Name of the ResourceGroup, in the same namespace.") String group,
-        @JsonPropertyDescription("The owner on which the group is to be.") String to,
-        @JsonPropertyDescription("The owner on which the group is not to be.") String awayFrom,
-        @Required @JsonPropertyDescription("A time such as 2026-11-23T06:00:00Z. Moved by then, the group stays until then, and afterwards its spec rules again. Not moved by then, the request has expired.") String until,
-        @JsonPropertyDescription("How long the request is kept after its end: 0 to 31536000 seconds; a day if not said.") Integer ttlSecondsAfterFinished) {}
+        @Required @JsonPropertyDescription("The name of a ResourceGroup in the same namespace.") String group,
+        @JsonPropertyDescription("The owner to which the group must move. Set exactly one of to and awayFrom.") String to,
+        @JsonPropertyDescription("The owner that the group must leave. Set exactly one of to and awayFrom.") String awayFrom,
+        @Required @JsonPropertyDescription("The time at which the Relocation ends, for example 2026-11-23T06:00:00Z. A group that has moved stays until this time, and then follows its own spec again. If the group has not moved by this time, the Relocation expires.") String until,
+        @JsonPropertyDescription("How long the Relocation is kept after it ends, in seconds: 0 to 31536000. Defaults to one day.") Integer ttlSecondsAfterFinished) {}

@@ -10,7 +10,7 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RelocationStatus(
-        @JsonPropertyDescription("Generation of the spec that this status speaks of.") Long observedGeneration,
-        @JsonPropertyDescription("When the operator took it up.") String startTime,
-        @JsonPropertyDescription("When it ended; it is deleted ttlSecondsAfterFinished later.") String completionTime,
-        @JsonPropertyDescription("Accepted; Moved: the group is as asked; Complete: the request has ended (StayEnded, Expired, Refused). Reconciling while it waits, and Stalled when it has failed, are for tools.") List<Condition> conditions) {}
+        @JsonPropertyDescription("The generation of the spec on which this status is based.") Long observedGeneration,
+        @JsonPropertyDescription("The time at which the operator started to process the Relocation.") String startTime,
+        @JsonPropertyDescription("The time at which the Relocation ended. It is deleted ttlSecondsAfterFinished later.") String completionTime,
+        @JsonPropertyDescription("Accepted: the operator has accepted the request. Moved: the group is placed as requested. Complete: the Relocation has ended, with reason StayEnded, Expired or Refused. For deployment tools, Reconciling is set while the Relocation waits, and Stalled if it has failed.") List<Condition> conditions) {}

@@ -19,7 +19,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @Singular("resourcegroup")
 @Plural("resourcegroups")
 @Categories("quorate")
-@ValidationRule(value = "self.metadata.name.size() <= 63", message = "metadata.name: at most 63 characters, it is used as a label value; choose a shorter name")
+@ValidationRule(value = "self.metadata.name.size() <= 63", message = "metadata.name: must be at most 63 characters, because it is used as a label value; choose a shorter name")
 @AdditionalPrinterColumn(name = "Active", jsonPath = ".status.activeNode", type = Type.STRING)
 @AdditionalPrinterColumn(name = "Ready", jsonPath = ".status.conditions[?(@.type==\"Ready\")].status", type = Type.STRING)
 @AdditionalPrinterColumn(name = "Quorum", jsonPath = ".status.quorum.summary", type = Type.STRING)

@@ -10,16 +10,16 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ResourceGroupStatus(
-        @JsonPropertyDescription("Generation of the spec that this status speaks of.") Long observedGeneration,
-        @JsonPropertyDescription("Node of the held claim; absent if there is none.") String activeNode,
-        @JsonPropertyDescription("First node of the list.") String homeNode,
-        @JsonPropertyDescription("Grows by one with each decision about who is active.") Long epoch,
-        @JsonPropertyDescription("The votes, and what they are enough for.") QuorumStatus quorum,
-        @JsonPropertyDescription("Votes and readiness to take over, in the order of spec.nodes.") List<OwnerStatus> owners,
-        @JsonPropertyDescription("What each part of the group does.") List<ResourceStatus> resources,
-        @JsonPropertyDescription("What may still run where it should not, and what would settle it.") List<InDoubt> inDoubt,
-        @JsonPropertyDescription("The last decisions, newest first.") List<HistoryEntry> history,
-        @JsonPropertyDescription("How often spec.objectives.recovery was met; absent without one.") RecoveryStatus recovery,
+        @JsonPropertyDescription("The generation of the spec on which this status is based.") Long observedGeneration,
+        @JsonPropertyDescription("The node on which the group holds its claim. Unset if it holds none.") String activeNode,
+        @JsonPropertyDescription("The first node in spec.nodes.") String homeNode,
+        @JsonPropertyDescription("A number that increases with each decision about where the group is active.") Long epoch,
+        @JsonPropertyDescription("The current votes, and the number required for quorum.") QuorumStatus quorum,
+        @JsonPropertyDescription("For each owner, in the order of spec.nodes: whether it counts toward quorum, and whether it could take over.") List<OwnerStatus> owners,
+        @JsonPropertyDescription("The state of each resource of the group.") List<ResourceStatus> resources,
+        @JsonPropertyDescription("Pods that might still be running where they must not, and the evidence that would prove them stopped.") List<InDoubt> inDoubt,
+        @JsonPropertyDescription("The most recent decisions, newest first.") List<HistoryEntry> history,
+        @JsonPropertyDescription("How often the failovers among the last 32 decisions met spec.objectives.recovery. Unset if there is no objective.") RecoveryStatus recovery,
         List<Condition> conditions) {
 
     public static final ResourceGroupStatus EMPTY = new ResourceGroupStatus(null, null, null, null, null, null, null,

@@ -6,8 +6,8 @@ import java.util.List;
 
 /** A part of the group: a workload, or an object that is only watched. */
 public record ResourceSpec(
-        @Required @JsonPropertyDescription("Its name; pods carry it in their label quorate.io/resource. A pod without that label is of the resource main.") String name,
-        @JsonPropertyDescription("Entries further up that must be ready before it starts, and that stop after it.") List<String> after,
-        @JsonPropertyDescription("How long a start may take, from 1s to 24h; then the group moves to the next owner, if there is one. Absent: as long as it takes once a container has begun; 10 minutes if none has (image, volume).") String startTimeout,
-        @JsonPropertyDescription("An object without pods of the group: its readiness is waited for, and it is never changed.") ObjectRefSpec ref,
-        @JsonPropertyDescription("When the object counts as ready. Absent: by its kind and conditions.") ReadinessSpec readiness) {}
+        @Required @JsonPropertyDescription("The name of the resource. Its pods carry this name in the label quorate.io/resource. A pod without that label belongs to the resource named main.") String name,
+        @JsonPropertyDescription("The names of earlier entries that must be ready before this resource starts. They stop after this resource.") List<String> after,
+        @JsonPropertyDescription("How long the resource may take to become ready before the group moves to the next eligible owner: 1s to 24h. If unset, there is no limit once a container has started, and a limit of 10 minutes while none has, for example because of an image or a volume.") String startTimeout,
+        @JsonPropertyDescription("An object in the group's namespace that the group waits for, instead of a workload. Quorate never modifies the object.") ObjectRefSpec ref,
+        @JsonPropertyDescription("When the referenced object counts as ready. If unset, readiness depends on the object's kind and conditions.") ReadinessSpec readiness) {}

@@ -5,6 +5,6 @@ import io.fabric8.generator.annotation.Required;
 
 /** A calendar window. */
 public record WindowSpec(
-        @Required @JsonPropertyDescription("When it opens, as in a CronJob: 0 2 * * 6, or a macro such as @weekly.") String schedule,
-        @JsonPropertyDescription("Of the schedule, by its IANA name: Europe/Berlin.") String timeZone,
-        @Required @JsonPropertyDescription("How long it stays open: 1m to 168h.") String duration) {}
+        @Required @JsonPropertyDescription("When the window opens, in the syntax of a CronJob schedule, for example 0 2 * * 6 or @weekly.") String schedule,
+        @JsonPropertyDescription("The IANA name of the schedule's time zone, for example Europe/Berlin.") String timeZone,
+        @Required @JsonPropertyDescription("How long the window stays open: 1m to 168h.") String duration) {}

@@ -25,11 +25,11 @@ final class Field {
     static String matches(String pattern) { return "self.matches(r'" + pattern + "')"; }
 
     static void label(JSONSchemaProps name, String what) {
-        form(name, 63, LABEL, what + ": lower case letters, digits and '-'");
+        form(name, 63, LABEL, "must be " + what + ", and contain only lowercase letters, digits and '-'");
     }
 
     static void apiVersion(JSONSchemaProps field) {
-        form(field, 253, API_VERSION, "the apiVersion of that kind, such as v1 or apps/v1");
+        form(field, 253, API_VERSION, "must be an API version, such as v1 or apps/v1");
     }
 
     static void number(JSONSchemaProps field, int standard, int least, int most) {
@@ -44,15 +44,15 @@ final class Field {
     }
 
     static void objectName(JSONSchemaProps field, long most, String what) {
-        form(field, most, OBJECT_NAME, what + ": lower case letters, digits, '-' and '.'");
+        form(field, most, OBJECT_NAME, "must be " + what + ", and contain only lowercase letters, digits, '-' and '.'");
     }
 
     static void nodeName(JSONSchemaProps field) {
-        objectName(field, 240, "a node's name as kubectl get nodes shows it, such as worker-1");
+        objectName(field, 240, "a node name as kubectl get nodes shows it, such as worker-1");
     }
 
     static void groupName(JSONSchemaProps field) {
-        objectName(field, 63, "the name of a ResourceGroup of the same namespace, such as orders-db");
+        objectName(field, 63, "the name of a ResourceGroup in the same namespace, such as orders-db");
     }
 
     static void duration(JSONSchemaProps field, String least, String most, String name) {
@@ -66,7 +66,7 @@ final class Field {
         // The form alone tells what is no duration, and the limits alone let "+20s" pass.
         field.setXKubernetesValidations(List.of(rule(matches(DURATION) + " && duration(self) >= duration('" + least
                 + "') && duration(self) <= duration('" + most + "')",
-                name + ": from " + least + " to " + most + ", such as " + example + why)));
+                name + ": must be a duration from " + least + " to " + most + ", such as " + example + why)));
     }
 
     static void defaults(JSONSchemaProps object, String... pairs) {
@@ -95,8 +95,8 @@ final class Field {
 
     private static ObjectNode unseen(String type, String answer) {
         return JsonNodeFactory.instance.objectNode().put("type", type).put("status", answer).put("reason", "Pending")
-                .put("message", "no operator has looked at it yet; if that lasts, see whether Quorate's operator runs,"
-                        + " and whether it watches this namespace")
+                .put("message", "No operator has reconciled this object yet. If this persists, check that the Quorate"
+                        + " operator is running and that it watches this namespace.")
                 .put("lastTransitionTime", "1970-01-01T00:00:00Z");
     }
 
@@ -105,12 +105,12 @@ final class Field {
         var condition = status.getProperties().get("conditions").getItems().getSchema();
         condition.setRequired(List.of("type", "status", "reason", "message", "lastTransitionTime"));
         var fields = condition.getProperties();
-        fields.get("type").setDescription("What is told of.");
-        fields.get("status").setDescription("True, False or Unknown.");
-        fields.get("reason").setDescription("Why, in one word, for tools.");
-        fields.get("message").setDescription("Why, and what would help, for people.");
-        fields.get("lastTransitionTime").setDescription("When its status changed last.");
-        fields.get("observedGeneration").setDescription("Generation of the spec that it speaks of.");
+        fields.get("type").setDescription("The type of the condition.");
+        fields.get("status").setDescription("The status of the condition: True, False or Unknown.");
+        fields.get("reason").setDescription("The machine-readable reason for the status.");
+        fields.get("message").setDescription("A human-readable explanation, with a remedy if there is one.");
+        fields.get("lastTransitionTime").setDescription("The time at which the status last changed.");
+        fields.get("observedGeneration").setDescription("The generation of the spec on which the condition is based.");
     }
 
     static void keyed(JSONSchemaProps list, String key) {

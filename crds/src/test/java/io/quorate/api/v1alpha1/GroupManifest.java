@@ -15,14 +15,14 @@ final class GroupManifest {
     private GroupManifest() {}
 
     static void refine(JSONSchemaProps root, JSONSchemaProps spec) {
-        root.setDescription("One highly available application: on which nodes it may run, and what it needs of them.");
-        spec.setDescription("What is wanted; the smallest useful group is a list of nodes and nothing more.");
+        root.setDescription("A ResourceGroup runs at most one instance of a workload on one of the listed nodes, and moves it to another one when that node is lost.");
+        spec.setDescription("The desired behavior of the group. Only nodes is required.");
         nodes(spec.getProperties().get("nodes"));
         spec.getProperties().get("run").setDefault(JsonNodeFactory.instance.textNode("Always"));
         quorum(spec.getProperties().get("quorum"));
         policies(spec);
         Field.duration(spec.getProperties().get("failover").getProperties().get("gracePeriod"), "12s", "1h",
-                "spec.failover.gracePeriod", "; a kubelet renews its Lease every 10s");
+                "spec.failover.gracePeriod", ", because a kubelet renews its Lease every 10s");
         Field.duration(spec.getProperties().get("failover").getProperties().get("notReadyFor"), "10s", "24h",
                 "spec.failover.notReadyFor");
         var fencing = spec.getProperties().get("fencing");
@@ -33,7 +33,7 @@ final class GroupManifest {
         evidence.setXKubernetesListType("atomic");
         evidence.setMaxItems(8L);
         evidence.setXKubernetesValidations(List.of(Field.rule("!('Unfenced' in self) || self.size() == 1",
-                "spec.fencing.evidence: Unfenced needs no other evidence; leave it alone in the list, or take it out")));
+                "spec.fencing.evidence: Unfenced must be the only entry; remove it or the other entries")));
         resources(spec.getProperties().get("resources"));
         constraints(root, spec.getProperties().get("constraints"));
         Field.duration(spec.getProperties().get("objectives").getProperties().get("recovery"), "1s", "24h",
@@ -49,31 +49,31 @@ final class GroupManifest {
         var places = IntStream.range(0, MOST_RESOURCES).boxed().toList();
         resources.setXKubernetesValidations(List.of(
                 Field.rule("self.all(r, self.exists_one(s, s.name == r.name))",
-                        "spec.resources: each name may be used once; rename the double"),
+                        "spec.resources: names must be unique; rename the duplicate"),
                 Field.rule(places + ".all(i, i >= size(self) || !has(self[i].after) || self[i].after.all(a, " + places
                         + ".exists(j, j < i && self[j].name == a)))",
-                        "spec.resources: after names entries further up only; move those up, or correct the name"),
+                        "spec.resources: after may name only earlier entries; reorder the entries or correct the name"),
                 Field.rule("self.exists(r, !has(r.ref))",
-                        "spec.resources: at least one is a workload, without ref; add the one that is to run")));
+                        "spec.resources: at least one entry must be a workload (an entry without ref)")));
         var resource = resources.getItems().getSchema();
         resource.setXKubernetesValidations(List.of(
                 Field.rule("!has(self.ref) || !has(self.startTimeout)",
-                        "spec.resources[].startTimeout: only workloads are started; take it out, or take ref out"),
+                        "spec.resources[].startTimeout: is allowed only for workloads; remove either startTimeout or ref"),
                 Field.rule("has(self.ref) || !has(self.readiness)",
-                        "spec.resources[].readiness: only of an object named"
-                                + " by ref; a workload is ready when its pod is")));
+                        "spec.resources[].readiness: is allowed only together"
+                                + " with ref; a workload is ready when its pod is ready")));
         var fields = resource.getProperties();
-        Field.label(fields.get("name"), "a name of its own, such as db");
+        Field.label(fields.get("name"), "a unique name, such as db");
         var after = fields.get("after");
         after.setXKubernetesListType("atomic");
         after.setMaxItems(MOST_RESOURCES - 1L);
-        Field.label(after.getItems().getSchema(), "the name of an entry further up, such as db");
+        Field.label(after.getItems().getSchema(), "the name of an earlier entry, such as db");
         Field.duration(fields.get("startTimeout"), "1s", "24h", "spec.resources[].startTimeout");
         var ref = fields.get("ref").getProperties();
         Field.apiVersion(ref.get("apiVersion"));
-        Field.form(ref.get("kind"), 63, "^[A-Z][A-Za-z0-9]*$", "a kind, such as Service");
+        Field.form(ref.get("kind"), 63, "^[A-Z][A-Za-z0-9]*$", "must be a kind, such as Service");
         // It becomes part of a path: whoever writes a group must not have the operator read elsewhere.
-        Field.form(ref.get("name"), 253, "^[^./%?#][^/%?#]*$", "the name of the object, such as orders-db");
+        Field.form(ref.get("name"), 253, "^[^./%?#][^/%?#]*$", "must be the name of the object, such as orders-db");
         Field.length(fields.get("readiness").getProperties().get("expression"), 1, EXPRESSION);
     }
 
@@ -83,7 +83,7 @@ final class GroupManifest {
             list.setXKubernetesListType("atomic");
             list.setMaxItems(16L);
             list.setXKubernetesValidations(List.of(Field.rule("self.all(c, self.exists_one(d, d.group == c.group))",
-                    "spec.constraints." + kind + ": each group may be named once; remove the double")));
+                    "spec.constraints." + kind + ": each group may be named only once; remove the duplicate")));
             var fields = list.getItems().getSchema().getProperties();
             Field.groupName(fields.get("group"));
             if (fields.containsKey("strength")) {
@@ -92,11 +92,11 @@ final class GroupManifest {
         });
         constraints.setXKubernetesValidations(List.of(Field.rule("!has(self.sameNode) || !has(self.differentNode) || "
                 + "self.sameNode.all(s, self.differentNode.all(d, d.group != s.group))",
-                "spec.constraints: a group is named by sameNode and by differentNode; take it out of one of them")));
+                "spec.constraints: a group must not be in both sameNode and differentNode; remove it from one of them")));
         var rules = new ArrayList<>(root.getXKubernetesValidations());
         kinds.keySet().forEach(kind -> rules.add(Field.rule("!has(self.spec.constraints) || !has(self.spec.constraints."
                 + kind + ") || self.spec.constraints." + kind + ".all(c, c.group != self.metadata.name)",
-                "spec.constraints." + kind + ": names the group itself; take it out")));
+                "spec.constraints." + kind + ": must not name the group itself")));
         root.setXKubernetesValidations(rules);
     }
 
@@ -108,17 +108,17 @@ final class GroupManifest {
         Field.length(quorum.getProperties().get("expression"), 1, EXPRESSION);
         quorum.setXKubernetesValidations(List.of(
                 Field.rule("(has(self.rule) && self.rule == 'SufficientResources') == has(self.expression)",
-                        "spec.quorum.expression: needed with rule SufficientResources, and with no other rule"),
+                        "spec.quorum.expression: is required with rule SufficientResources, and not allowed with any other rule"),
                 Field.rule("(has(self.rule) && self.rule == 'MinimumOnline') == has(self.minimumOnline)",
-                        "spec.quorum.minimumOnline: needed with rule MinimumOnline, and with no other rule"),
+                        "spec.quorum.minimumOnline: is required with rule MinimumOnline, and not allowed with any other rule"),
                 Field.rule("!has(self.witness) || self.witness == 'None' || !has(self.rule) || self.rule == 'Majority'",
-                        "spec.quorum.witness: has a vote under rule Majority only; leave it None")));
+                        "spec.quorum.witness: must be None unless the rule is Majority")));
     }
 
     private static void policies(JSONSchemaProps spec) {
         spec.setXKubernetesValidations(List.of(Field.rule(
                 "!has(self.quorum) || !has(self.quorum.minimumOnline) || self.quorum.minimumOnline <= size(self.nodes)",
-                "spec.quorum.minimumOnline: at most the number of spec.nodes")));
+                "spec.quorum.minimumOnline: must not exceed the number of spec.nodes")));
         var startup = spec.getProperties().get("startup");
         Field.defaults(startup, "policy", "FirstAvailable", "settlingTime", "2m");
         Field.duration(startup.getProperties().get("settlingTime"), "0s", "1h",
@@ -136,23 +136,23 @@ final class GroupManifest {
                 "spec.failback.soakTime");
         var automatic = "(has(self.policy) && self.policy == 'Automatic') || ";
         failback.setXKubernetesValidations(List.of(Field.rule(automatic + "!has(self.window)",
-                "spec.failback.window: only with policy Automatic; set it, or take the window out"),
+                "spec.failback.window: requires policy Automatic; set that policy or remove the window"),
                 Field.rule(
                         automatic + "!has(self.soakTime) || !self.soakTime.matches('[1-9]')",
-                        "spec.failback.soakTime: only with policy Automatic; set it, or take the soak time out")));
+                        "spec.failback.soakTime: requires policy Automatic; set that policy or remove soakTime")));
         var window = failback.getProperties().get("window").getProperties();
         Field.form(window.get("schedule"), 100, "^(@[a-z]{5,}|\\S+( +\\S+){4})$",
-                "spec.failback.window.schedule: five fields as in a CronJob, such as 0 2 * * 6, or @daily");
+                "spec.failback.window.schedule: must have five fields as in a CronJob, such as 0 2 * * 6, or be a macro such as @daily");
         Field.length(window.get("timeZone"), 1, 64);
         window.get("timeZone").setDefault(JsonNodeFactory.instance.textNode("UTC"));
         Field.duration(window.get("duration"), "1m", "168h", "spec.failback.window.duration");
     }
 
     private static void status(JSONSchemaProps status) {
-        status.setDescription("What the operator sees and does; a view of the group's record for people and tools.");
+        status.setDescription("The observed state of the group. The operator derives it from the group's record, which is the source of truth.");
         status.getProperties().get("conditions")
                 .setDescription(
-                        "Ready is the summary; Quorate, Active, Exclusive, Suspended and Stalled say more; ReadyToFailOver, whether any one owner could be lost.");
+                        "Ready: the summary. Quorate: enough owners are online. Active: the instance is ready. Exclusive: no other instance can be running. Suspended: the group is stopped for lack of quorum. Stalled: the group needs manual intervention. ReadyToFailOver: the group would survive the loss of any one owner.");
         Field.keyed(status.getProperties().get("owners"), "node");
         Field.keyed(status.getProperties().get("resources"), "name");
         Field.conditions(status);
@@ -169,9 +169,9 @@ final class GroupManifest {
         nodes.setMaxItems(32L);
         nodes.setXKubernetesListType("atomic");
         nodes.setXKubernetesValidations(List.of(Field.rule("self.all(n, self.exists_one(m, m == n))",
-                "spec.nodes: each node may be listed once; remove the double")));
+                "spec.nodes: each node may be listed only once; remove the duplicate")));
         var item = nodes.getItems().getSchema();
         Field.nodeName(item);
-        item.setDescription("Name of a node, as in kubectl get nodes: lower case letters, digits, '-' and '.'");
+        item.setDescription("The name of a node, as kubectl get nodes shows it.");
     }
 }

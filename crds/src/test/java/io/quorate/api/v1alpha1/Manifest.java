@@ -80,8 +80,8 @@ final class Manifest {
         root.setRequired(List.of("spec"));
         var spec = root.getProperties().get("spec");
         // The API server knows these by itself; editors and validators that go by the schema do not.
-        var all = new LinkedHashMap<>(Map.of("apiVersion", text("quorate.io/v1alpha1")));
-        all.put("kind", text(crd.getSpec().getNames().getKind()));
+        var all = new LinkedHashMap<>(Map.of("apiVersion", text("The API version of this object: quorate.io/v1alpha1.")));
+        all.put("kind", text("The kind of this object: " + crd.getSpec().getNames().getKind() + "."));
         all.put("metadata", new JSONSchemaPropsBuilder().withType("object").build());
         all.putAll(root.getProperties());
         root.setProperties(all);
@@ -122,11 +122,11 @@ final class Manifest {
     }
 
     private static void relocation(JSONSchemaProps root, JSONSchemaProps spec) {
-        root.setDescription("A request by hand: a group is to be on a node, or not on one, for a time.");
-        spec.setDescription("What is asked; it never changes. Delete the request to end the stay.");
+        root.setDescription("A Relocation moves a ResourceGroup to a node, or away from a node, until a given time.");
+        spec.setDescription("The requested move. It is immutable. To end it early, delete the Relocation.");
         spec.setXKubernetesValidations(List.of(
-                Field.rule("self == oldSelf", "spec: what was asked does not change; create another Relocation"),
-                Field.rule("has(self.to) != has(self.awayFrom)", "spec: exactly one of to and awayFrom")));
+                Field.rule("self == oldSelf", "spec: is immutable; create a new Relocation"),
+                Field.rule("has(self.to) != has(self.awayFrom)", "spec: must set exactly one of to and awayFrom")));
         var fields = spec.getProperties();
         Field.groupName(fields.get("group"));
         Field.nodeName(fields.get("to"));
@@ -134,20 +134,20 @@ final class Manifest {
         fields.get("until").setMaxLength(40L);
         fields.get("until").setXKubernetesValidations(List.of(Field.rule(
                 Field.matches(TIME) + " && timestamp(self) > timestamp('2000-01-01T00:00:00Z')",
-                "spec.until: a time such as 2026-11-23T06:00:00Z")));
+                "spec.until: must be an RFC 3339 time, such as 2026-11-23T06:00:00Z")));
         Field.number(fields.get("ttlSecondsAfterFinished"), 86_400, 0, 31_536_000);
         var status = root.getProperties().get("status");
-        status.setDescription("Written by the operator alone.");
+        status.setDescription("The observed state. Only the operator writes it.");
         Field.conditions(status);
         Field.unseen(status, "Complete");
     }
 
     private static void fence(JSONSchemaProps root, JSONSchemaProps spec) {
-        root.setDescription("One attempt to establish that a boot of a node has ended; its status is the evidence.");
-        spec.setDescription("What is asked; it never changes.");
+        root.setDescription("A NodeFence requests proof that one boot of a node has ended. Its status is the evidence that the listed pods have stopped.");
+        spec.setDescription("The node, boot and pods to fence. It is immutable.");
         spec.setXKubernetesValidations(
                 List.of(Field.rule("self == oldSelf",
-                        "spec: what was asked does not change; create another NodeFence")));
+                        "spec: is immutable; create a new NodeFence")));
         Field.nodeName(spec.getProperties().get("node"));
         Field.length(spec.getProperties().get("bootID"), 1, 128);
         Field.length(spec.getProperties().get("reason"), 1, 64);
@@ -163,7 +163,7 @@ final class Manifest {
         Field.length(attestation.getProperties().get("by"), 1, 256);
         Field.length(attestation.getProperties().get("statement"), 3, 1024);
         var status = root.getProperties().get("status");
-        status.setDescription("Written by the operator alone.");
+        status.setDescription("The observed state. Only the operator writes it.");
         var attempts = status.getProperties().get("attempts");
         attempts.setMaxItems(64L);
         attempts.getItems().getSchema().getProperties().get("serves").setMaxItems((long) FenceAttempt.MOST_SERVED);
@@ -172,10 +172,10 @@ final class Manifest {
     }
 
     private static void method(JSONSchemaProps root, JSONSchemaProps spec) {
-        root.setDescription("How some nodes can be fenced.");
-        spec.setDescription("For which nodes, in which order, how often and for how long.");
+        root.setDescription("A FencingMethod describes how Quorate can power off or reboot a set of nodes.");
+        spec.setDescription("The nodes that the method applies to, how it fences them, and its order, attempts and timeout.");
         var status = root.getProperties().get("status");
-        status.setDescription("Written by the operator alone.");
+        status.setDescription("The observed state. Only the operator writes it.");
         Field.conditions(status);
         Field.unseen(status, "Ready");
         var fields = spec.getProperties();
@@ -189,36 +189,36 @@ final class Manifest {
         var template = fields.get("remediationTemplate").getProperties();
         Field.apiVersion(template.get("apiVersion"));
         Field.form(template.get("kind"), 63, "^[A-Z][A-Za-z0-9]*Template$",
-                "a kind of templates, such as SelfNodeRemediationTemplate");
+                "must be a kind that ends in Template, such as SelfNodeRemediationTemplate");
         Field.objectName(template.get("name"), 253, "the name of the template");
         Field.label(template.get("namespace"), "the template's namespace");
         spec.setXKubernetesValidations(List.of(
                 Field.rule("(self.type == 'Job') == has(self.job)",
-                        "spec.job: needed with type Job, and with no other type"),
+                        "spec.job: is required with type Job, and not allowed with any other type"),
                 Field.rule("(self.type == 'RemediationTemplate') == has(self.remediationTemplate)",
-                        "spec.remediationTemplate: needed with type RemediationTemplate, and with no other type")));
+                        "spec.remediationTemplate: is required with type RemediationTemplate, and not allowed with any other type")));
     }
 
     private static void selector(Map<String, JSONSchemaProps> fields) {
-        fields.get("matchLabels").setDescription("Labels that the node has, with these values.");
+        fields.get("matchLabels").setDescription("Labels that the node must have, with these values.");
         fields.get("matchLabels").setMaxProperties(64L);
         Field.length(fields.get("matchLabels").getAdditionalProperties().getSchema(), 0, 63);
         var expressions = fields.get("matchExpressions");
         expressions.setXKubernetesListType("atomic");
         expressions.setMaxItems(16L);
         requirement(expressions.getItems().getSchema());
-        expressions.setDescription("Further requirements; the node fulfils all of them.");
+        expressions.setDescription("Label requirements. The node must meet all of them.");
         var requirement = expressions.getItems().getSchema().getProperties();
-        requirement.get("key").setDescription("Key of the label.");
+        requirement.get("key").setDescription("The key of the label.");
         requirement.get("operator").setDescription("In, NotIn, Exists or DoesNotExist.");
-        requirement.get("values").setDescription("With In and NotIn: the values meant.");
+        requirement.get("values").setDescription("The label values. Required with In and NotIn.");
     }
 
     private static void requirement(JSONSchemaProps requirement) {
         requirement.setRequired(List.of("key", "operator"));
         requirement.setXKubernetesValidations(List.of(Field.rule(
                 "(self.operator in ['In', 'NotIn']) == (has(self.values) && self.values.size() > 0)",
-                "spec.nodeSelector.matchExpressions[].values: needed with In and NotIn, and with no other operator")));
+                "spec.nodeSelector.matchExpressions[].values: is required with In and NotIn, and not allowed with any other operator")));
         var fields = requirement.getProperties();
         Field.length(fields.get("key"), 1, 317);
         Field.length(fields.get("operator"), 1, 16);

@@ -24,19 +24,19 @@ class BadFencingInputTest {
                 new Wrong("no type", "{}", "spec.type", "Required"),
                 new Wrong("an unknown type", "{type: Magic}", "spec.type", "Magic", "Job", "Person",
                         "RemediationTemplate"),
-                new Wrong("a Job without a template", "{type: Job}", "spec.job: needed with type Job"),
+                new Wrong("a Job without a template", "{type: Job}", "spec.job: is required with type Job"),
                 new Wrong("a Job without its template's name", "{type: Job, job: {}}", "spec.job.podTemplate",
                         "Required"),
                 new Wrong("a Job with a bad name", "{type: Job, job: {podTemplate: Fence_IPMI}}",
                         "spec.job.podTemplate", "Fence_IPMI"),
                 new Wrong("a person with a Job", "{type: Person, job: {podTemplate: fence}}",
-                        "spec.job: needed with type Job, and with no other type"),
+                        "spec.job: is required with type Job, and not allowed with any other type"),
                 new Wrong("a Job with another's template",
                         "{type: Job, job: {podTemplate: fence}, remediationTemplate: {apiVersion: v1,"
                                 + " kind: ATemplate, name: a, namespace: a}}",
-                        "spec.remediationTemplate: needed with type RemediationTemplate, and with no other type"),
+                        "spec.remediationTemplate: is required with type RemediationTemplate, and not allowed with any other type"),
                 new Wrong("a remediation without a template", "{type: RemediationTemplate}",
-                        "spec.remediationTemplate: needed with type RemediationTemplate"),
+                        "spec.remediationTemplate: is required with type RemediationTemplate"),
                 new Wrong("a template of a strange version", TEMPLATE.formatted("latest", "ATemplate", "a", "a"),
                         "spec.remediationTemplate.apiVersion", "latest"),
                 new Wrong("a template that is none", TEMPLATE.formatted("a.io/v1", "Remediation", "a", "a"),
@@ -58,10 +58,10 @@ class BadFencingInputTest {
                         "spec.nodeSelector.matchExpressions[0].operator", "Near", "NotIn"),
                 new Wrong("nodes by no values",
                         "{type: Person, nodeSelector: {matchExpressions: [{key: a, operator: In}]}}",
-                        "spec.nodeSelector.matchExpressions", "values: needed with In and NotIn"),
+                        "spec.nodeSelector.matchExpressions", "values: is required with In and NotIn"),
                 new Wrong("nodes by values that do not count",
                         "{type: Person, nodeSelector: {matchExpressions: [{key: a, operator: Exists, values: [b]}]}}",
-                        "spec.nodeSelector.matchExpressions", "values: needed with In and NotIn, and with no other"),
+                        "spec.nodeSelector.matchExpressions", "values: is required with In and NotIn, and not allowed with any other"),
                 new Wrong("nodes by a number", "{type: Person, nodeSelector: {matchLabels: {rack: 7}}}",
                         "spec.nodeSelector.matchLabels.rack", "string"),
                 new Wrong("an unknown field", "{type: Person, retries: 3}", "spec.retries"))
@@ -88,7 +88,7 @@ class BadFencingInputTest {
                         "spec.attestation.by", "Required"),
                 new Wrong("another's word",
                         "{node: a, bootID: b, covers: [a], attestation: {by: root, statement: it is off}}",
-                        "spec.attestation.by", "nobody speaks for others"),
+                        "spec.attestation.by", "must be your own user name"),
                 new Wrong("a word of two letters",
                         "{node: a, bootID: b, covers: [a], attestation: {by: admin, statement: ok}}",
                         "spec.attestation.statement", "at least 3"),
@@ -107,6 +107,6 @@ class BadFencingInputTest {
 
         assertThatThrownBy(() -> scene.kubectl("patch", "nodefence", "$1-word", "--type=merge", "-p",
                 "{\"spec\":{\"bootID\":\"c\"}}")).isInstanceOf(CommandFailed.class)
-                .hasMessageContaining("what was asked does not change; create another NodeFence");
+                .hasMessageContaining("spec: is immutable; create a new NodeFence");
     }
 }

@@ -38,7 +38,7 @@ class PolicyTest {
         scene.create(GROUP, STATEFUL_SET);
         scene.until("the pod is at the gate", s -> Scene.gated(s.pod()));
 
-        refused(scene, "only the operator removes the gate quorate.io/quorum", "patch", "pod", "db-0", "--type=json",
+        refused(scene, "only the operator may remove the gate quorate.io/quorum", "patch", "pod", "db-0", "--type=json",
                 "-p", "[{\"op\":\"remove\",\"path\":\"/spec/schedulingGates/0\"}]");
         refused(scene, "metadata.labels: quorate.io/group of an existing pod cannot change", "label", "pod", "db-0",
                 "quorate.io/group-");
@@ -49,17 +49,17 @@ class PolicyTest {
         scene.active(STATEFUL_SET);
         var pod = scene.pod().getMetadata();
 
-        refused(scene, "only the operator removes quorate.io/stop-proof", "patch", "pod", "db-0", "--type=merge", "-p",
+        refused(scene, "only the operator may remove quorate.io/stop-proof", "patch", "pod", "db-0", "--type=merge", "-p",
                 "{\"metadata\":{\"finalizers\":null}}");
         refused(scene, "metadata.labels: quorate.io/group of an existing pod cannot change", "label", "pod", "db-0",
                 "quorate.io/group-");
-        refused(scene, "only the operator changes quorate.io/epoch", "annotate", "pod", "db-0", "--overwrite",
+        refused(scene, "only the operator may change quorate.io/epoch", "annotate", "pod", "db-0", "--overwrite",
                 "quorate.io/epoch=7");
-        refused(scene, "only the operator changes Quorate's records", "patch", "configmap", "quorate-group-db", "-p",
+        refused(scene, "only the operator may change Quorate's records", "patch", "configmap", "quorate-group-db", "-p",
                 "{\"data\":{\"avoided\":\"[{}]\"}}");
-        refused(scene, "only the operator changes Quorate's records", "label", "configmap", "quorate-group-db",
+        refused(scene, "only the operator may change Quorate's records", "label", "configmap", "quorate-group-db",
                 "quorate.io/record-");
-        refused(scene, "only the operator deletes Quorate's records", "delete", "configmap", "quorate-group-db");
+        refused(scene, "only the operator may delete Quorate's records", "delete", "configmap", "quorate-group-db");
 
         scene.awaitActive(1);
         assertThat(scene.pod().getMetadata().getUid()).isEqualTo(pod.getUid());
@@ -69,13 +69,13 @@ class PolicyTest {
     void an_editor_of_the_operators_namespace_cannot_touch_what_is_recorded_of_nodes_and_cluster(Scene scene) {
         scene.active(STATEFUL_SET);
         List.of("node-" + scene.node(1).name(), "cluster").forEach(record -> {
-            refused(scene, "only the operator changes Quorate's records", "patch", "configmap", record, "-p",
+            refused(scene, "only the operator may change Quorate's records", "patch", "configmap", record, "-p",
                     "{\"data\":{\"recovery\":\"down\"}}");
-            refused(scene, "only the operator changes Quorate's records", "label", "configmap", record,
+            refused(scene, "only the operator may change Quorate's records", "label", "configmap", record,
                     "quorate.io/record-");
-            refused(scene, "only the operator changes Quorate's records", "patch", "configmap", record, "-p",
+            refused(scene, "only the operator may change Quorate's records", "patch", "configmap", record, "-p",
                     "{\"metadata\":{\"ownerReferences\":[{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"name\":\"x\",\"uid\":\"x\"}]}}");
-            refused(scene, "only the operator deletes Quorate's records", "delete", "configmap", record);
+            refused(scene, "only the operator may delete Quorate's records", "delete", "configmap", record);
         });
 
         assertThat(data(scene, "node-" + scene.node(1).name())).containsEntry("recovery", "up");
@@ -84,7 +84,7 @@ class PolicyTest {
 
     @Test
     void an_editor_cannot_make_a_record(Scene scene) throws IOException {
-        refused(scene, "quorate.io/record marks Quorate's own records, only the operator creates them", "create", "-f",
+        refused(scene, "quorate.io/record marks Quorate's records, which only the operator may create", "create", "-f",
                 file(scene, """
                         apiVersion: v1
                         kind: ConfigMap
@@ -92,7 +92,7 @@ class PolicyTest {
                         data: {epoch: "9"}
                         """));
         scene.kubectlAs("editor", "create", "configmap", "own");
-        refused(scene, "only the operator changes Quorate's records", "label", "configmap", "own",
+        refused(scene, "only the operator may change Quorate's records", "label", "configmap", "own",
                 "quorate.io/record=node");
     }
 
@@ -101,10 +101,10 @@ class PolicyTest {
     void whoever_takes_the_operators_place_can_make_no_pod_and_exchange_no_image(Scene scene) {
         scene.active(STATEFUL_SET);
 
-        refusedToOperator(scene, "makes no pods", "run", "mine", "--image=mine");
-        refusedToOperator(scene, "changes no image", "patch", "pod", "db-0", "-p",
+        refusedToOperator(scene, "may create pods only as a dry run", "run", "mine", "--image=mine");
+        refusedToOperator(scene, "may not change images", "patch", "pod", "db-0", "-p",
                 "{\"spec\":{\"containers\":[{\"name\":\"app\",\"image\":\"mine\"}]}}");
-        refusedToOperator(scene, "writes no ConfigMap without", "create", "configmap", "mine");
+        refusedToOperator(scene, "may write only ConfigMaps with the label", "create", "configmap", "mine");
     }
 
     private static void refusedToOperator(Scene scene, String message, String... args) {
@@ -123,11 +123,11 @@ class PolicyTest {
                 "--overwrite", "quorate.io/group=other");
         refused(scene, "metadata.labels: quorate.io/group of an existing pod cannot change", "label", "pod", "db-0",
                 "--overwrite", "quorate.io/group=");
-        refused(scene, "only the operator changes quorate.io/group-uid", "annotate", "pod", "db-0", "--overwrite",
+        refused(scene, "only the operator may change quorate.io/group-uid", "annotate", "pod", "db-0", "--overwrite",
                 "quorate.io/group-uid=other");
-        refused(scene, "only the operator changes quorate.io/group-uid", "annotate", "pod", "db-0",
+        refused(scene, "only the operator may change quorate.io/group-uid", "annotate", "pod", "db-0",
                 "quorate.io/group-uid-");
-        refused(scene, "only the operator changes quorate.io/record-uid", "annotate", "pod", "db-0", "--overwrite",
+        refused(scene, "only the operator may change quorate.io/record-uid", "annotate", "pod", "db-0", "--overwrite",
                 "quorate.io/record-uid=other");
     }
 
@@ -139,10 +139,10 @@ class PolicyTest {
                 "{\"status\":{\"phase\":\"Failed\"}}");
         allow(scene, "pods/status", "patch");
 
-        refused(scene, "only the operator removes quorate.io/stop-proof", status("{\"finalizers\":null}"));
+        refused(scene, "only the operator may remove quorate.io/stop-proof", status("{\"finalizers\":null}"));
         refused(scene, "quorate.io/group of an existing pod cannot change",
                 status("{\"labels\":{\"quorate.io/group\":null}}"));
-        refused(scene, "only the operator changes quorate.io/epoch",
+        refused(scene, "only the operator may change quorate.io/epoch",
                 status("{\"annotations\":{\"quorate.io/epoch\":\"7\"}}"));
 
         assertThat(scene.pod().getMetadata().getFinalizers()).contains("quorate.io/stop-proof");
@@ -157,9 +157,9 @@ class PolicyTest {
         refused(scene, "cannot create resource \"pods/binding\"", "create", "--raw", path, "-f", binding);
         allow(scene, "pods/binding", "create");
 
-        refused(scene, "a Binding cannot carry Quorate's labels or annotations", "create", "--raw", path, "-f",
+        refused(scene, "a Binding must not have Quorate's labels or annotations", "create", "--raw", path, "-f",
                 file(scene, binding(scene, ", \"labels\": {\"quorate.io/group\": \"other\"}")));
-        refused(scene, "a Binding cannot carry Quorate's labels or annotations", "create", "--raw", path, "-f",
+        refused(scene, "a Binding must not have Quorate's labels or annotations", "create", "--raw", path, "-f",
                 file(scene, binding(scene, ", \"annotations\": {\"quorate.io/epoch\": \"7\"}")));
         refused(scene, "schedulingGates", "create", "--raw", path, "-f", binding);
 
@@ -175,7 +175,7 @@ class PolicyTest {
 
         assertThatThrownBy(() -> collect(scene, "db-0", failed))
                 .isInstanceOf(KubernetesClientException.class)
-                .hasMessageContaining("status.phase: stays \"Running\", not \"Failed\", until the kubelet reports");
+                .hasMessageContaining("status.phase: cannot change from \"Running\" to \"Failed\" without a report from the kubelet");
         collect(scene, "db-0", "{\"status\":{\"reason\":\"NodeLost\"}}");
         collect(scene, "plain", failed);
 
@@ -192,7 +192,7 @@ class PolicyTest {
             var record = scene.record();
             record.getData().put("epoch", "0");
             assertThatThrownBy(() -> operator.resource(record).update())
-                    .hasMessageContaining("an epoch stays or grows by one");
+                    .hasMessageContaining("the epoch must stay the same or increase by one");
         }
     }
 
@@ -200,10 +200,10 @@ class PolicyTest {
     void an_editor_cannot_bring_a_pod_past_the_gate(Scene scene) {
         refused(scene, "spec.nodeName", "run", "bound", "--image=none", "--labels=quorate.io/group=db",
                 "--overrides={\"spec\":{\"nodeName\":\"$1\"}}");
-        refused(scene, "a new pod cannot carry quorate.io/stop-proof", "run", "held", "--image=none",
+        refused(scene, "a new pod must not have quorate.io/stop-proof", "run", "held", "--image=none",
                 "--labels=quorate.io/group=db",
                 "--overrides={\"metadata\":{\"finalizers\":[\"quorate.io/stop-proof\"]}}");
-        refused(scene, "a new pod cannot carry quorate.io/epoch", "run", "stamped", "--image=none",
+        refused(scene, "a new pod must not have quorate.io/epoch", "run", "stamped", "--image=none",
                 "--annotations=quorate.io/epoch=9");
     }
 

@@ -121,7 +121,7 @@ public class WebhookTest {
             gate.getWebhooks().getFirst().getRules().getFirst().setResources(List.of("secrets"));
 
             assertThatThrownBy(() -> operator.resource(gate).update())
-                    .hasMessageContaining("Quorate's operator changes nothing but the caBundle");
+                    .hasMessageContaining("the Quorate operator may change only the caBundle");
         }
     }
 

@@ -120,9 +120,9 @@ class FencingMethodTest {
                 """);
         var fence = BY_HAND.formatted("by-hand", "b", "p");
 
-        refused(scene, fence, "needs the verb fence on nodefences.quorate.io, as ClusterRole quorate-attester has it");
+        refused(scene, fence, "requires the verb fence on nodefences.quorate.io, which the ClusterRole quorate-attester grants");
         refused(scene, fence.replace("reason: ByHand", "attestation: {by: $0-user, statement: pulled the plug}"),
-                "needs the verb attest on nodefences.quorate.io, as ClusterRole quorate-attester has it");
+                "requires the verb attest on nodefences.quorate.io, which the ClusterRole quorate-attester grants");
     }
 
     private static void refused(Scene scene, String manifest, String why) {

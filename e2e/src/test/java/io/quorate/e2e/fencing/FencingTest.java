@@ -303,7 +303,7 @@ public class FencingTest {
                   attestation: {by: somebody-else, statement: I have heard so}
                 """.formatted(scene.namespace());
 
-        assertThat(refused(() -> scene.create(fence))).contains("nobody speaks for others");
+        assertThat(refused(() -> scene.create(fence))).contains("must be your own user name");
     }
 
     private static String refused(Runnable what) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
@@ -14,6 +15,8 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookC
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.api.model.rbac.Role;
@@ -29,7 +32,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -153,6 +158,41 @@ public class ChartTest {
     }
 
     @Test
+    void the_network_policy_allows_all_ingress_to_the_operator_unless_it_is_disabled(ControlPlane plane)
+            throws IOException {
+        var policy = one(rendered(plane), NetworkPolicy.class, "quorate").getSpec();
+
+        assertThat(policy.getPodSelector().getMatchLabels()).containsEntry("app.kubernetes.io/component", "operator");
+        assertThat(policy.getIngress()).containsExactly(new NetworkPolicyIngressRule());
+        assertThat(named(rendered(plane, "--set", "networkPolicy.enabled=false"), "NetworkPolicy")).isEmpty();
+    }
+
+    @Test
+    void the_operator_and_the_agents_have_separate_log_levels(ControlPlane plane) throws IOException {
+        assertThat(logLevels(rendered(plane, "--set", "operator.logLevel=debug,agent.logLevel=warn")))
+                .isEqualTo(Map.of("operator", "debug", "agent", "warn", "guard", "warn"));
+    }
+
+    /** Setting a value to null removes it, as {@code helm upgrade --reuse-values} from 0.1.0 does. */
+    @Test
+    void values_that_an_older_release_did_not_have_get_their_defaults(ControlPlane plane) throws IOException {
+        var absent = new String[]{"--set", "operator.logLevel=null,agent.logLevel=null,networkPolicy=null"};
+
+        assertThat(template(plane, absent)).isEqualTo(template(plane));
+        assertThat(logLevels(rendered(plane, absent)))
+                .isEqualTo(Map.of("operator", "info", "agent", "info", "guard", "info"));
+    }
+
+    /** The value of {@code QUORATE_LOG_LEVEL}, by container name. */
+    private static Map<String, String> logLevels(List<HasMetadata> made) {
+        return Stream.of(one(made, Deployment.class, "quorate").getSpec().getTemplate(),
+                one(made, DaemonSet.class, "quorate-agent").getSpec().getTemplate())
+                .flatMap(pod -> pod.getSpec().getContainers().stream())
+                .collect(Collectors.toMap(Container::getName, c -> c.getEnv().stream()
+                        .filter(e -> e.getName().equals("QUORATE_LOG_LEVEL")).findFirst().orElseThrow().getValue()));
+    }
+
+    @Test
     void every_policy_is_bound_and_denies(ControlPlane plane) throws IOException {
         var made = rendered(plane);
 
@@ -185,29 +225,33 @@ public class ChartTest {
     @Test
     void a_way_to_put_on_the_gate_that_cannot_work_is_refused(ControlPlane plane) {
         assertThatThrownBy(() -> template(plane, "--set", "admission.gate=Policy", "--kube-version", "1.35.3"))
-                .hasMessageContaining("admission.gate: \"Policy\" needs Kubernetes 1.36, this is v1.35.3; write Auto");
+                .hasMessageContaining("admission.gate: \"Policy\" requires Kubernetes 1.36 or later,"
+                        + " but the cluster runs v1.35.3; use Auto");
         assertThatThrownBy(() -> template(plane, "--set", "admission.gate=Webhook,operator.enabled=false"))
-                .hasMessageContaining("admission.webhookURL: is empty, and the operator runs outside the cluster");
+                .hasMessageContaining("admission.webhookURL: is required when the operator runs outside the cluster");
     }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
             "admission.gate=Never | '/admission/gate': value must be one of 'Auto', 'Policy', 'Webhook'",
-            "admission.webhookURL=http://a | admission.webhookURL: \"http://a\" is no address; write for example https://",
-            "operator.nodeDownAfter=5s | operator.nodeDownAfter: \"5s\" is out of range; from 12s to 1h",
-            "operator.nodeDownAfter=20 | operator.nodeDownAfter: \"20\" is no duration; write for example 20s",
-            "operator.nodeDownAfter=soon | operator.nodeDownAfter: \"soon\" is no duration; write for example 20s",
-            "operator.massSilenceDelay=61m | operator.massSilenceDelay: \"61m\" is out of range; from 0s to 1h",
-            "operator.leaseName=a.b | operator.leaseName: \"a.b\" is no name of a Lease; up to 63 small letters",
-            "operator.image.repository= | operator.image.repository: is empty; write where the operator's image is",
-            "operator.kubeletManagers={} | operator.kubeletManagers[0]: \"\" is no name of a field manager; one name an entry",
+            "admission.webhookURL=http://a | admission.webhookURL: \"http://a\" is not a valid URL; use the form https://",
+            "operator.nodeDownAfter=5s | operator.nodeDownAfter: \"5s\" is out of range; it must be from 12s to 1h",
+            "operator.nodeDownAfter=20 | operator.nodeDownAfter: \"20\" is not a valid duration; use a value such as 20s",
+            "operator.nodeDownAfter=soon | operator.nodeDownAfter: \"soon\" is not a valid duration; use a value such as 20s",
+            "operator.massSilenceDelay=61m | operator.massSilenceDelay: \"61m\" is out of range; it must be from 0s to 1h",
+            "operator.leaseName=a.b | operator.leaseName: \"a.b\" is not a valid Lease name; use up to 63 lowercase letters",
+            "operator.image.repository= | operator.image.repository: must not be empty; set it to the repository of the operator's image",
+            "operator.kubeletManagers={} | operator.kubeletManagers[0]: \"\" is not a valid field manager name; use one name per entry",
+            "operator.logLevel=trace | '/operator/logLevel': value must be one of 'debug', 'info', 'warn', 'error'",
+            "agent.logLevel=trace | '/agent/logLevel': value must be one of 'debug', 'info', 'warn', 'error'",
+            "networkPolicy.enabled=no | '/networkPolicy/enabled': got string, want boolean",
             "operator.replicas=0 | '/operator/replicas': minimum: got 0, want 1",
-            "serviceAccount.name=x_y | serviceAccount.name: \"x_y\" is no name of a ServiceAccount; up to 63",
+            "serviceAccount.name=x_y | serviceAccount.name: \"x_y\" is not a valid ServiceAccount name; use up to 63",
             "fencing.share=200 | '/fencing/share': maximum: got 200, want 100",
-            "agent.enabled=true,agent.hold=1s | agent.hold: \"1s\" is out of range; from 3s to 30s",
-            "agent.enabled=true,agent.folder=here | agent.folder: \"here\" is no whole path; write for example /var",
-            "agent.enabled=true,agent.operatorURL=a | agent.operatorURL: \"a\" is no address; write for example https://",
-            "watchNamespaces={shop,Web} | watchNamespaces[1]: \"Web\" is no name of a namespace; one name an entry",
+            "agent.enabled=true,agent.hold=1s | agent.hold: \"1s\" is out of range; it must be from 3s to 30s",
+            "agent.enabled=true,agent.folder=here | agent.folder: \"here\" is not a valid absolute path; use a path such as /var",
+            "agent.enabled=true,agent.operatorURL=a | agent.operatorURL: \"a\" is not a valid URL; use the form https://",
+            "watchNamespaces={shop,Web} | watchNamespaces[1]: \"Web\" is not a valid namespace name; use one name per entry",
             "watchNamespaces={shop,shop} | '/watchNamespaces': items at 0 and 1 are equal",
             "operatr.enabled=true | additional properties 'operatr' not allowed"})
     void a_wrong_value_is_refused_before_anything_is_installed(String value, String told, ControlPlane plane) {

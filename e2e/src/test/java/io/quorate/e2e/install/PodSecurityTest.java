@@ -11,13 +11,16 @@ import io.quorate.e2e.kwok.KwokNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The chart's defaults where pods are restricted everywhere, as on Talos, and critical ones need a quota, as on GKE. */
 class PodSecurityTest {
 
-    private static final String LEFT_OUT = "The agents on the nodes are NOT installed: ";
+    private static final String LEFT_OUT = "The node agents are NOT installed: ";
+    private static final String AGENTS_ADDED = "This upgrade adds the node agents";
+    private static final String POLICY_ADDED = "This upgrade adds the NetworkPolicy";
 
     @Test
     void agents_come_once_their_namespace_permits_them_and_then_stay(@TempDir Path dir) {
@@ -29,19 +32,23 @@ class PodSecurityTest {
                     .build());
             talos.create();
 
-            assertThat(install(plane)).contains(LEFT_OUT + "Talos", "enforce=privileged");
+            assertThat(install(plane, "--set", "networkPolicy.enabled=false"))
+                    .contains(LEFT_OUT + "Talos", "enforce=privileged").doesNotContain(AGENTS_ADDED, POLICY_ADDED);
             talos.delete();
             enforce(plane, "baseline");
-            assertThat(install(plane)).contains(LEFT_OUT + "the namespace enforces the Pod Security Standard baseline");
+            assertThat(install(plane, "--reset-values"))
+                    .contains(LEFT_OUT + "the namespace enforces the Pod Security Standard baseline", POLICY_ADDED)
+                    .doesNotContain(AGENTS_ADDED);
             assertThat(plane.kubectl("get", "daemonsets,csidrivers", "-A", "-o", "name")).isEmpty();
 
             enforce(plane, "privileged");
-            assertThat(install(plane)).doesNotContain(LEFT_OUT);
+            assertThat(install(plane)).doesNotContain(LEFT_OUT, POLICY_ADDED).contains(AGENTS_ADDED,
+                    "SelfFenced", "agent.enabled=false");
             await("an agent's pod is taken").atMost(Scene.PATIENCE)
                     .until(() -> plane.kubectl("get", "pods", "-A", "-o", "name").contains("quorate-agent"));
 
             enforce(plane, "restricted");
-            install(plane);
+            assertThat(install(plane)).doesNotContain(AGENTS_ADDED);
             assertThat(plane.kubectl("get", "daemonsets", "-A")).contains("quorate-agent");
         }
     }
@@ -51,8 +58,8 @@ class PodSecurityTest {
                 "--overwrite");
     }
 
-    private static String install(ControlPlane plane) {
-        return plane.helm("upgrade", "--install", "quorate", "../charts/quorate", "--namespace", Cluster.INSTALLED,
-                "--create-namespace", "--wait");
+    private static String install(ControlPlane plane, String... flags) {
+        return plane.helm(Stream.concat(Stream.of("upgrade", "--install", "quorate", "../charts/quorate", "--namespace",
+                Cluster.INSTALLED, "--create-namespace", "--wait"), Stream.of(flags)).toArray(String[]::new));
     }
 }

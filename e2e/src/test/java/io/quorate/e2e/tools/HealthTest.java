@@ -71,7 +71,7 @@ class HealthTest {
             metadata: {generateName: health-, labels: {quorate.io/operator: nobody}}
             spec: {type: Person, nodeSelector: {matchLabels: {health: none}}}
             """;
-    private static final String NOBODY = "no operator has looked at it yet";
+    private static final String NOBODY = "No operator has reconciled this object yet.";
     private static final String RUNS = "record: {epoch: 1, claim: held n1, instances: [db-0 on n1]}\n";
 
     /** What the operator tells of a situation, and how tools see it. */

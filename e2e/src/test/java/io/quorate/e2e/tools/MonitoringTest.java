@@ -79,8 +79,8 @@ class MonitoringTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-            "interval=soon | monitoring.interval: \"soon\" is out of range; from 1s to 120s",
-            "interval=5m | monitoring.interval: \"5m\" is out of range; from 1s to 120s",
+            "interval=soon | monitoring.interval: \"soon\" is out of range; it must be from 1s to 120s",
+            "interval=5m | monitoring.interval: \"5m\" is out of range; it must be from 1s to 120s",
             "label.release=x | additional properties 'label' not allowed"})
     void a_wrong_value_is_refused(String value, String told, ControlPlane plane) {
         assertThatThrownBy(() -> made(plane, "--set", "monitoring.enabled=true,monitoring." + value))
