@@ -23,11 +23,11 @@ public final class Guard {
     /** Arguments: the folder of the permits, and where the control groups are mounted. */
     public static void main(String[] args) throws IOException {
         var said = new ArrayList<String>();
-        var brake = new PodFreezer(new PermitStore(Path.of(args[0]), said::add), Path.of(args[1]), BootClock.boot(),
+        var brake = new PodFreezer(new PermitStore(Path.of(args[0]), said::add), Path.of(args[1]), BootClock.bootId(),
                 BootClock::uptime, said::add);
         var before = List.<String>of();
         while (!Thread.interrupted()) {
-            brake.hold();
+            brake.freezeExpired();
             for (var line : said) {
                 if (!before.contains(line)) {
                     System.err.println(line);

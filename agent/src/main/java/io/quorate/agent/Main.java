@@ -33,7 +33,7 @@ public final class Main {
 
     private static void end(NodeAgent agent, Settings settings) {
         try {
-            agent.end(settings.patience());
+            agent.end(settings.shutdownTimeout());
         } catch (IOException e) {
             LOG.error("not all that was halted goes on: {}", e.toString());
         } catch (InterruptedException _) {

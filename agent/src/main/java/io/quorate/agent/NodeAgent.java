@@ -45,18 +45,18 @@ final class NodeAgent implements AutoCloseable {
                 settings.address());
         duties = new AssignmentStore(settings.folder().resolve("duties"));
         pods = new PodSupervisor(agent, new PermitStore(settings.permits(), LOG::error),
-                new ReleasedPodStore(settings.folder().resolve("released")), settings.controlGroups(), BootClock.boot(),
+                new ReleasedPodStore(settings.folder().resolve("released")), settings.controlGroups(), BootClock.bootId(),
                 BootClock::uptime);
         tell();
         var _ = clock.scheduleWithFixedDelay(always(this::round), 0, 1, TimeUnit.SECONDS);
-        var _ = clock.scheduleWithFixedDelay(always(agent::seal), 1, 1, TimeUnit.SECONDS);
-        var _ = clock.scheduleWithFixedDelay(pods::look, 0, LOOK.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = clock.scheduleWithFixedDelay(always(agent::sealEpochs), 1, 1, TimeUnit.SECONDS);
+        var _ = clock.scheduleWithFixedDelay(pods::reconcile, 0, LOOK.toMillis(), TimeUnit.MILLISECONDS);
         plugin = new CsiNodeServer(settings.node(), settings.kubelet(), pods);
         kubelet = new Kubelet(settings.kubelet());
         operator = settings.operator().map(o -> new OperatorClient(o, settings.identity().resolve("token"),
                 settings.identity().resolve("ca.crt"), agent, pods, duties, () -> {
                     round();
-                    agent.seal();
+                    agent.sealEpochs();
                 }));
     }
 
@@ -75,15 +75,15 @@ final class NodeAgent implements AutoCloseable {
     /** Each second, and at once when there is something new. */
     private void round() {
         tell();
-        agent.round();
+        agent.runRound();
     }
 
     private synchronized void tell() {
         try {
-            var news = duties.news();
-            news.told().forEach(this::tell);
-            for (var group : news.gone()) {
-                agent.forget(group);
+            var news = duties.pollChanges();
+            news.updated().forEach(this::tell);
+            for (var group : news.removed()) {
+                agent.remove(group);
             }
         } catch (IOException e) {
             LOG.error("what this node is told can't be read: {}", e.toString());
@@ -92,11 +92,11 @@ final class NodeAgent implements AutoCloseable {
 
     private void tell(Assignment duty) {
         try {
-            agent.told(duty);
+            agent.assign(duty);
         } catch (IOException e) {
             LOG.error("group {} is told again in the next round, as it can't be written down: {}", duty.groupUid(),
                     e.toString());
-            duties.again(duty.groupUid());
+            duties.redeliver(duty.groupUid());
         }
     }
 
@@ -109,24 +109,24 @@ final class NodeAgent implements AutoCloseable {
         var part = patience.dividedBy(3);
         var alone = BootClock.uptime().plus(part);
         // Whoever deletes its pod gets another: then nothing has to last.
-        while (!agent.followed() && kubelet.answers() && BootClock.uptime().compareTo(alone) < 0) {
+        while (!agent.hasSuccessor() && kubelet.isRunning() && BootClock.uptime().compareTo(alone) < 0) {
             Thread.sleep(LOOK);
         }
-        while (!agent.followed() && !kubelet.answers() && !pods.running().isEmpty()) {
+        while (!agent.hasSuccessor() && !kubelet.isRunning() && !pods.runningGroups().isEmpty()) {
             Thread.sleep(LOOK);
         }
-        if (kubelet.answers()) {
-            agent.end(pods.running());
+        if (kubelet.isRunning()) {
+            agent.requestPermanentVotes(pods.runningGroups());
         }
         var latest = BootClock.uptime().plus(part.multipliedBy(2));
-        while (!agent.followed() && kubelet.answers() && (pods.guarded() || agent.owes())
+        while (!agent.hasSuccessor() && kubelet.isRunning() && (pods.hasExpiringPermits() || agent.hasExpiringGrant())
                 && BootClock.uptime().compareTo(latest) < 0) {
             Thread.sleep(LOOK);
         }
-        if (!agent.followed()) {
+        if (!agent.hasSuccessor()) {
             clock.shutdown();
             if (clock.awaitTermination(1, TimeUnit.SECONDS)) {
-                pods.halt();
+                pods.freezeAll();
             }
         }
         close();

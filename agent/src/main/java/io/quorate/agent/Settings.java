@@ -19,10 +19,10 @@ import java.util.Optional;
  * @param controlGroups where they are mounted
  * @param operator where it is told what there is to do; empty if somebody else writes that into its folder
  * @param identity the folder with the token and the certificates for it
- * @param patience how long it goes on after it was told to end, if nobody follows it
+ * @param shutdownTimeout how long it goes on after it was told to end, if nobody follows it
  */
 record Settings(String node, InetSocketAddress address, Path folder, Path permits, Path kubelet, Path controlGroups,
-        Optional<URI> operator, Path identity, Duration patience) {
+        Optional<URI> operator, Path identity, Duration shutdownTimeout) {
 
     /**
      * From environment variables {@code QUORATE_*}.

@@ -22,7 +22,7 @@ class SettingsTest {
         assertThat(settings.node()).isEqualTo("w1");
         assertThat(settings.address().getPort()).isEqualTo(7412);
         assertThat(settings.folder()).isEqualTo(Path.of("/var/lib/quorate"));
-        assertThat(settings.patience()).isEqualTo(Duration.ofSeconds(30));
+        assertThat(settings.shutdownTimeout()).isEqualTo(Duration.ofSeconds(30));
     }
 
     @ParameterizedTest

@@ -51,12 +51,12 @@ final class AgentRehearsal {
         var home = folder.resolve("home");
         try (var w2 = voter(folder.resolve("w2"));
                 var w3 = voter(folder.resolve("w3"));
-                var operator = new RehearsedOperator(Files.createDirectories(folder.resolve("identity")))) {
+                var operator = new RehearsalOperator(Files.createDirectories(folder.resolve("identity")))) {
             var address = free();
             var duty = duty(Map.of(member(home), address, w2.self(), w2.address(), w3.self(), w3.address()));
             new AssignmentStore(home.resolve("duties")).put(duty);
-            w2.told(duty);
-            w3.told(duty);
+            w2.assign(duty);
+            w3.assign(duty);
 
             var command = new ProcessBuilder(agent).inheritIO();
             command.environment().putAll(Map.of("QUORATE_NODE", "w1", "QUORATE_ADDRESS", "127.0.0.1",

@@ -18,7 +18,7 @@ final class GuardRehearsal {
     /** Argument: a folder for it. */
     public static void main(String[] args) throws IOException {
         var permits = Files.createDirectories(Path.of(args[0], "permits"));
-        var permit = new Permit("3f0c", 1, BootClock.boot(), BootClock.uptime().plus(LONG_ENOUGH.dividedBy(2)), false);
+        var permit = new Permit("3f0c", 1, BootClock.bootId(), BootClock.uptime().plus(LONG_ENOUGH.dividedBy(2)), false);
         Files.writeString(permits.resolve("8a7d"), permit.format());
         var group = Files.createDirectories(Path.of(args[0], "control-groups", "pod8a7d"));
         Files.writeString(group.resolve("cgroup.freeze"), "0");

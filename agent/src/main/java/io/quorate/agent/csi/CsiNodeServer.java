@@ -100,10 +100,10 @@ public final class CsiNodeServer implements AutoCloseable {
             throw Status.INVALID_ARGUMENT.withDescription("no " + POD_UID + ": CSIDriver " + DRIVER
                     + " lacks podInfoOnMount: true; install the chart again").asRuntimeException();
         }
-        var epoch = gate.open(pod);
+        var epoch = gate.awaitAdmission(pod);
         if (epoch.isEmpty()) {
             throw Status.UNAVAILABLE
-                    .withDescription(gate.trouble().orElse("its group may not run on this node yet"))
+                    .withDescription(gate.problem().orElse("its group may not run on this node yet"))
                     .asRuntimeException();
         }
         var volume = Files.createDirectories(volume(request, 4));
@@ -123,7 +123,7 @@ public final class CsiNodeServer implements AutoCloseable {
         Files.deleteIfExists(volume);
         var pod = POD.matcher(volume.toString());
         if (pod.find()) {
-            gate.ended(pod.group(1));
+            gate.podTerminated(pod.group(1));
         }
         return Message.EMPTY;
     }

@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 /**
  * This node's kubelet, as far as its agent has to know of it.
  *
- * @param folder its own
+ * @param rootDirectory its own
  */
-public record Kubelet(Path folder) {
+public record Kubelet(Path rootDirectory) {
 
     /** Whether it runs: then it listens for the plugins of devices, and for who asks what pods have of them. */
-    public boolean answers() {
-        return Stream.of("pod-resources", "device-plugins").anyMatch(f -> answers(folder.resolve(f + "/kubelet.sock")));
+    public boolean isRunning() {
+        return Stream.of("pod-resources", "device-plugins").anyMatch(f -> answers(rootDirectory.resolve(f + "/kubelet.sock")));
     }
 
     private static boolean answers(Path socket) {

@@ -13,11 +13,11 @@ public interface StartGate {
      * @param pod its uid
      * @return the epoch under which it runs; empty if it may not start yet, though it was waited for a while
      */
-    OptionalLong open(String pod) throws InterruptedException;
+    OptionalLong awaitAdmission(String pod) throws InterruptedException;
 
     /** Why no pod starts here though it may, if that was so lately. */
-    Optional<String> trouble();
+    Optional<String> problem();
 
     /** The pod's containers have ended, and it is about to be gone. It is told again if that fails. */
-    void ended(String pod) throws IOException;
+    void podTerminated(String pod) throws IOException;
 }

@@ -27,13 +27,13 @@ public sealed interface Cgroup {
     void freeze() throws IOException;
 
     /** Whether they were to be halted last, also if one of them still hangs in the kernel. */
-    boolean held() throws IOException;
+    boolean isFreezeRequested() throws IOException;
 
     /** Whether nothing runs there any more. */
-    boolean frozen() throws IOException;
+    boolean isFrozen() throws IOException;
 
     /** Whether there is any process, halted or not. */
-    boolean populated() throws IOException;
+    boolean isPopulated() throws IOException;
 
     /** All go on. */
     void thaw() throws IOException;
@@ -100,15 +100,15 @@ public sealed interface Cgroup {
         public void freeze() throws IOException { write(FREEZE, "1"); }
 
         @Override
-        public boolean held() throws IOException {
+        public boolean isFreezeRequested() throws IOException {
             return Files.readString(folder.resolve(FREEZE)).strip().equals("1");
         }
 
         @Override
-        public boolean frozen() throws IOException { return is("frozen 1"); }
+        public boolean isFrozen() throws IOException { return is("frozen 1"); }
 
         @Override
-        public boolean populated() throws IOException { return is("populated 1"); }
+        public boolean isPopulated() throws IOException { return is("populated 1"); }
 
         private boolean is(String event) throws IOException {
             return Files.readAllLines(folder.resolve("cgroup.events")).contains(event);
@@ -137,13 +137,13 @@ public sealed interface Cgroup {
         public void freeze() throws IOException { write("FROZEN"); }
 
         @Override
-        public boolean held() throws IOException { return !state().equals("THAWED"); }
+        public boolean isFreezeRequested() throws IOException { return !state().equals("THAWED"); }
 
         @Override
-        public boolean frozen() throws IOException { return state().equals("FROZEN"); }
+        public boolean isFrozen() throws IOException { return state().equals("FROZEN"); }
 
         @Override
-        public boolean populated() throws IOException { return !processes().isEmpty(); }
+        public boolean isPopulated() throws IOException { return !processes().isEmpty(); }
 
         @Override
         public void thaw() throws IOException { write("THAWED"); }

@@ -62,7 +62,7 @@ public final class PermitStore {
     private static ByteBuffer bytes(String text) { return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)); }
 
     /** Why no other pod can get one, if that is so. */
-    public Optional<String> trouble() {
+    public Optional<String> problem() {
         return DiskSpace.problem(folder);
     }
 
@@ -83,7 +83,7 @@ public final class PermitStore {
      *
      * @throws IOException if nobody can tell which pods there are
      */
-    public Map<String, Optional<Permit>> all() throws IOException {
+    public Map<String, Optional<Permit>> readAll() throws IOException {
         var all = new TreeMap<String, Optional<Permit>>();
         try (var files = Files.newDirectoryStream(folder)) {
             for (var file : files) {

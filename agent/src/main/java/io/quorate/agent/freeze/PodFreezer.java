@@ -48,12 +48,12 @@ public final class PodFreezer {
     }
 
     /** What may not run is halted, and ended if it never may again. */
-    public void hold() {
+    public void freezeExpired() {
         if (allMayRun()) {
             return;
         }
         try {
-            known = permits.all();
+            known = permits.readAll();
         } catch (IOException | RuntimeException e) {
             says.accept("permits: " + e + "; the last ones count");
         }
@@ -92,12 +92,12 @@ public final class PodFreezer {
      *
      * @param now all permits, as the caller has just read or written them
      */
-    public void regulate(Map<String, Optional<Permit>> now) {
+    public void reconcile(Map<String, Optional<Permit>> now) {
         known = now;
         // The guard may have halted one by a permit that it had read before.
         var all = due();
         each((pod, group) -> {
-            if ((all || halted.contains(pod)) && holds(pod) && group.held()) {
+            if ((all || halted.contains(pod)) && holds(pod) && group.isFreezeRequested()) {
                 group.thaw();
                 says.accept("pod " + pod + " goes on");
             }
@@ -119,7 +119,7 @@ public final class PodFreezer {
                     ? " is ended: its group may run elsewhere by now"
                     : " is halted: its group has no votes to run here"));
         }
-        if (over && group.frozen()) {
+        if (over && group.isFrozen()) {
             group.kill();
         }
     }

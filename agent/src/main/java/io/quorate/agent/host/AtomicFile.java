@@ -45,12 +45,12 @@ public final class AtomicFile {
     }
 
     /** What a write that was cut off has left. */
-    public static boolean half(Path file) {
+    public static boolean isTemporary(Path file) {
         return file.toString().endsWith(HALF);
     }
 
     /** What is broken is told by what reads it. */
-    public static String text(Path file) throws IOException {
+    public static String read(Path file) throws IOException {
         return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     }
 }

@@ -47,7 +47,7 @@ public final class BootClock {
     }
 
     /** The id of this boot: no other has it. */
-    public static String boot() {
+    public static String bootId() {
         try {
             return Files.readString(BOOT).strip();
         } catch (IOException e) {

@@ -66,32 +66,32 @@ public final class PodSupervisor implements StartGate {
     }
 
     /** Twice a second; the guard looks more often. */
-    public void look() {
+    public void reconcile() {
         try {
-            known = permits.all();
+            known = permits.readAll();
             standing = new TreeMap<>(known);
             standing.replaceAll(this::renewed);
             leave(known);
         } catch (IOException | RuntimeException e) {
             LOG.error("permits: {}; the last ones count", e.toString());
         } finally {
-            brake.regulate(standing);
+            brake.reconcile(standing);
         }
     }
 
     /** Whether anything here lives by votes. */
-    public boolean guarded() throws IOException {
-        return permits.all().values().stream().anyMatch(p -> p.map(Permit::hasExpiry).orElse(true));
+    public boolean hasExpiringPermits() throws IOException {
+        return permits.readAll().values().stream().anyMatch(p -> p.map(Permit::hasExpiry).orElse(true));
     }
 
     /** Groups of which a process is here that lives by votes, halted or not. */
-    public Set<String> running() throws IOException {
-        var here = permits.all();
+    public Set<String> runningGroups() throws IOException {
+        var here = permits.readAll();
         here.values().removeIf(p -> p.filter(Permit::hasExpiry).isEmpty());
         var groups = new HashSet<String>();
         for (var pod : Cgroup.find(controlGroups, here.keySet()).entrySet()) {
             try {
-                if (pod.getValue().populated()) {
+                if (pod.getValue().isPopulated()) {
                     here.get(pod.getKey()).map(Permit::groupUid).ifPresent(groups::add);
                 }
             } catch (IOException _) {
@@ -102,24 +102,24 @@ public final class PodSupervisor implements StartGate {
     }
 
     /** What lives by votes is halted, as nobody is left who would renew its permits. */
-    public void halt() throws IOException {
-        for (var started : permits.all().entrySet()) {
+    public void freezeAll() throws IOException {
+        for (var started : permits.readAll().entrySet()) {
             var permit = started.getValue().filter(Permit::hasExpiry);
             if (permit.isPresent()) {
                 permits.renew(started.getKey(), permit.get().asExpired());
             }
         }
-        brake.regulate(permits.all());
+        brake.reconcile(permits.readAll());
     }
 
     /** A pod that was started, and may run again. */
-    public record Started(String uid, Permit permit) {}
+    public record StartedPod(String uid, Permit permit) {}
 
     /** By group. */
-    public Map<String, List<Started>> started() {
-        var started = new HashMap<String, List<Started>>();
+    public Map<String, List<StartedPod>> startedPods() {
+        var started = new HashMap<String, List<StartedPod>>();
         known.forEach((uid, permit) -> permit.filter(p -> !p.revoked()).ifPresent(
-                p -> started.computeIfAbsent(p.groupUid(), _ -> new ArrayList<>()).add(new Started(uid, p))));
+                p -> started.computeIfAbsent(p.groupUid(), _ -> new ArrayList<>()).add(new StartedPod(uid, p))));
         return started;
     }
 
@@ -127,8 +127,8 @@ public final class PodSupervisor implements StartGate {
      * A group does not exist any more, or goes on without this node. Of one that is gone, what runs is nobody's concern. But what is
      * halted may have been replaced before it went.
      */
-    public void forget(String group, boolean gone) throws IOException {
-        for (var started : permits.all().entrySet()) {
+    public void removeGroup(String group, boolean gone) throws IOException {
+        for (var started : permits.readAll().entrySet()) {
             var permit = started.getValue().filter(p -> p.groupUid().equals(group) && !p.revoked());
             if (permit.isPresent()) {
                 var goesOn = gone && permit.get().isValid(boot, uptime.get());
@@ -159,24 +159,24 @@ public final class PodSupervisor implements StartGate {
     }
 
     private Optional<Assignment> duty(String pod) {
-        return agent.duties().stream().filter(d -> d.pods().contains(pod)).findFirst();
+        return agent.assignments().stream().filter(d -> d.pods().contains(pod)).findFirst();
     }
 
     /** Empty if nothing new is known. */
     private Optional<Permit> next(String pod, Permit permit) {
-        return agent.duty(permit.groupUid()).flatMap(d -> d.nextPermit(pod, permit, permit(d), uptime.get()));
+        return agent.assignment(permit.groupUid()).flatMap(d -> d.nextPermit(pod, permit, permit(d), uptime.get()));
     }
 
     /** What the group's pods are permitted now; empty if it is not to run here at all. */
     private Optional<Permit> permit(Assignment duty) {
-        return duty.permit(boot, agent.holder(duty.groupUid()), agent.forGood(duty.groupUid()));
+        return duty.permit(boot, agent.leaseHolder(duty.groupUid()), agent.hasPermanentLease(duty.groupUid()));
     }
 
     /** Of which nothing is here any more, and nothing is to come. */
     private void leave(Map<String, Optional<Permit>> started) {
         var here = new HashSet<String>();
         started.values().forEach(p -> here.add(p.map(Permit::groupUid).orElse("")));
-        for (var duty : agent.duties()) {
+        for (var duty : agent.assignments()) {
             var away = duty.config().isEmpty() && duty.pods().isEmpty();
             // Whose permit can't be read may be of any group.
             if (away && !here.contains(duty.groupUid()) && !here.contains("")) {
@@ -186,12 +186,12 @@ public final class PodSupervisor implements StartGate {
     }
 
     @Override
-    public OptionalLong open(String pod) throws InterruptedException {
+    public OptionalLong awaitAdmission(String pod) throws InterruptedException {
         var latest = uptime.get().plus(PATIENCE);
         var barred = uptime.get();
         var told = "";
         while (uptime.get().compareTo(latest) < 0) {
-            var epoch = admitted(pod);
+            var epoch = tryAdmit(pod);
             if (epoch.isPresent()) {
                 withoutGroup = Optional.empty();
                 return epoch;
@@ -214,10 +214,10 @@ public final class PodSupervisor implements StartGate {
     }
 
     @Override
-    public Optional<String> trouble() {
+    public Optional<String> problem() {
         return withoutGroup.filter(t -> uptime.get().minus(t).compareTo(TROUBLE) < 0).map(
                 _ -> "pods have no control groups there, and could not be halted: set cgroupsPerQOS: true for its kubelet")
-                .or(permits::trouble);
+                .or(permits::problem);
     }
 
     private Optional<Permit> permitted(String pod) {
@@ -227,7 +227,7 @@ public final class PodSupervisor implements StartGate {
     }
 
     /** Under which epoch a pod may start now. What starts before its control group is known could not be halted. */
-    OptionalLong admitted(String pod) {
+    OptionalLong tryAdmit(String pod) {
         try {
             var permit = permitted(pod);
             if (permit.isPresent() && !Cgroup.find(controlGroups, Set.of(pod)).isEmpty()) {
@@ -241,7 +241,7 @@ public final class PodSupervisor implements StartGate {
     }
 
     @Override
-    public void ended(String pod) throws IOException {
+    public void podTerminated(String pod) throws IOException {
         permits.remove(pod);
         released.remove(pod);
     }

@@ -14,15 +14,15 @@ import org.slf4j.LoggerFactory;
  * Pods that run on though their group is gone, in files: a kubelet that has started anew, as after a boot, asks again whether they may
  * start.
  */
-public record ReleasedPodStore(Path folder) {
+public record ReleasedPodStore(Path directory) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReleasedPodStore.class);
 
     /** @param epoch that the pod was started under, which its containers go on to see */
     void add(String pod, long epoch) {
         try {
-            Files.createDirectories(folder);
-            AtomicFile.write(folder.resolve(pod), Long.toString(epoch));
+            Files.createDirectories(directory);
+            AtomicFile.write(directory.resolve(pod), Long.toString(epoch));
         } catch (IOException e) {
             LOG.error("pod {}, whose group is gone, will not start after a boot, as it can't be written down: {}", pod,
                     e.toString());
@@ -33,7 +33,7 @@ public record ReleasedPodStore(Path folder) {
     Optional<Permit> permit(String pod, String boot) {
         try {
             return Optional
-                    .of(new Permit("-", Long.parseLong(AtomicFile.text(folder.resolve(pod))), boot, Permit.UNLIMITED,
+                    .of(new Permit("-", Long.parseLong(AtomicFile.read(directory.resolve(pod))), boot, Permit.UNLIMITED,
                             false));
         } catch (NoSuchFileException _) {
             return Optional.empty();
@@ -43,5 +43,5 @@ public record ReleasedPodStore(Path folder) {
     }
 
     /** The pod has ended. */
-    void remove(String pod) throws IOException { AtomicFile.delete(folder.resolve(pod)); }
+    void remove(String pod) throws IOException { AtomicFile.delete(directory.resolve(pod)); }
 }

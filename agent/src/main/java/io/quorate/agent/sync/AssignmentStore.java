@@ -26,8 +26,8 @@ public final class AssignmentStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(AssignmentStore.class);
 
-    /** @param gone groups of which nothing stands there any more */
-    public record News(List<Assignment> told, Set<String> gone) {}
+    /** @param removed groups of which nothing stands there any more */
+    public record Changes(List<Assignment> updated, Set<String> removed) {}
 
     private final Path folder;
     /** As it was read last, by group. */
@@ -43,7 +43,7 @@ public final class AssignmentStore {
     public void put(Assignment duty) throws IOException {
         var file = folder.resolve(duty.groupUid());
         var text = AssignmentJson.write(duty);
-        if (!Files.exists(file) || !AtomicFile.text(file).equals(text)) {
+        if (!Files.exists(file) || !AtomicFile.read(file).equals(text)) {
             try {
                 AtomicFile.write(file, text);
             } finally {
@@ -61,24 +61,24 @@ public final class AssignmentStore {
     }
 
     /** What has changed since it was asked last. What can't be read is told of once, and what stood there before counts. */
-    public News news() throws IOException {
+    public Changes pollChanges() throws IOException {
         try {
-            return changed.getAndSet(false) ? read() : new News(List.of(), Set.of());
+            return changed.getAndSet(false) ? read() : new Changes(List.of(), Set.of());
         } catch (IOException e) {
             changed.set(true);
             throw e;
         }
     }
 
-    private News read() throws IOException {
+    private Changes read() throws IOException {
         var told = new ArrayList<Assignment>();
         var gone = new HashSet<>(known.keySet());
-        try (var files = Files.newDirectoryStream(folder, f -> !AtomicFile.half(f))) {
+        try (var files = Files.newDirectoryStream(folder, f -> !AtomicFile.isTemporary(f))) {
             for (var file : files) {
                 var group = file.getFileName().toString();
                 gone.remove(group);
                 try {
-                    var text = AtomicFile.text(file);
+                    var text = AtomicFile.read(file);
                     if (!text.equals(known.put(group, text))) {
                         told.add(AssignmentJson.read(text));
                     }
@@ -92,11 +92,11 @@ public final class AssignmentStore {
             throw e.getCause();
         }
         known.keySet().removeAll(gone);
-        return new News(told, gone);
+        return new Changes(told, gone);
     }
 
     /** What stands there of a group is news again. */
-    public void again(String group) {
+    public void redeliver(String group) {
         known.remove(group);
         changed.set(true);
     }

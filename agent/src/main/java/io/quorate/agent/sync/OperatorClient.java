@@ -96,7 +96,7 @@ public final class OperatorClient implements AutoCloseable {
                         LOG.warn("the operator tells nothing, and what it told last counts: {}", trouble);
                     }
                     failures++;
-                    if (operators.failed()) {
+                    if (operators.failOver()) {
                         continue;
                     }
                 }
@@ -118,14 +118,14 @@ public final class OperatorClient implements AutoCloseable {
 
     private void ask(HttpClient client) throws IOException, InterruptedException {
         var report = report();
-        var unheard = agent.unheard();
+        var unheard = agent.groupsWithOverdueHolder();
         var request = HttpRequest.newBuilder(operators.next()).timeout(PATIENCE)
-                .header("Authorization", "Bearer " + AtomicFile.text(token).strip())
+                .header("Authorization", "Bearer " + AtomicFile.read(token).strip())
                 .POST(BodyPublishers.ofString(Json.write(report))).build();
         var answer = client.sendAsync(request, BodyHandlers.ofString());
         while (!answer.isDone()) {
             // The operator is to hear it now. And a node that has fallen silent may have been the operator's.
-            if (!report().equals(report) || !unheard.containsAll(agent.unheard())) {
+            if (!report().equals(report) || !unheard.containsAll(agent.groupsWithOverdueHolder())) {
                 answer.cancel(true);
                 return;
             }
@@ -164,41 +164,41 @@ public final class OperatorClient implements AutoCloseable {
         forget(answer.unassignedGroups(), false);
         forget(answer.deletedGroups(), true);
         known = answer.version();
-        operators.answered(answer.address());
+        operators.onResponse(answer.address());
     }
 
     private void forget(List<String> groups, boolean gone) throws IOException {
         for (var group : groups) {
-            pods.forget(group, gone);
+            pods.removeGroup(group, gone);
             duties.remove(group);
         }
     }
 
     private SyncRequest report() {
-        var started = pods.started();
+        var started = pods.startedPods();
         var now = BootClock.uptime();
         return new SyncRequest(agent.self().number(), agent.address().getAddress().getHostAddress(),
-                agent.address().getPort(), known, agent.duties().stream()
+                agent.address().getPort(), known, agent.assignments().stream()
                         .map(d -> known(d, started.getOrDefault(d.groupUid(), List.of()), now)).toList(),
-                Optional.of(refused).filter(r -> !r.isEmpty()).or(agent::trouble).or(pods::trouble).orElse(null));
+                Optional.of(refused).filter(r -> !r.isEmpty()).or(agent::problem).or(pods::problem).orElse(null));
     }
 
-    private SyncRequest.GroupState known(Assignment duty, List<PodSupervisor.Started> here, Duration now) {
-        var last = agent.holder(duty.groupUid());
+    private SyncRequest.GroupState known(Assignment duty, List<PodSupervisor.StartedPod> here, Duration now) {
+        var last = agent.leaseHolder(duty.groupUid());
         var holder = last.filter(h -> !h.released());
         var lives = holder.filter(_ -> !duty.withdrawn());
         var epoch = duty.config().map(VotingConfig::epoch).orElse(0L);
         return new SyncRequest.GroupState(duty.groupUid(), duty.name(),
-                duty.latestEpoch(last, agent.voted(duty.groupUid())),
+                duty.latestEpoch(last, agent.lastVotedEpoch(duty.groupUid())),
                 lives.map(h -> VotingConfigJson.of(h.config())).orElse(null),
                 lives.filter(h -> now.compareTo(h.expiresAt()) < 0).isPresent(), uids(here, epoch, true),
-                uids(here, epoch, false), agent.vote(duty.groupUid()).map(Member::node).orElse(""),
-                agent.sealed(duty.groupUid()),
+                uids(here, epoch, false), agent.votedFor(duty.groupUid()).map(Member::node).orElse(""),
+                agent.sealedEpoch(duty.groupUid()),
                 holder.map(h -> h.reachesMajority(now)).orElse(null));
     }
 
     /** @param guarded whether they are halted once the votes for an epoch are gone */
-    private static Set<String> uids(List<PodSupervisor.Started> pods, long epoch, boolean guarded) {
+    private static Set<String> uids(List<PodSupervisor.StartedPod> pods, long epoch, boolean guarded) {
         var uids = new HashSet<String>();
         for (var pod : pods) {
             if (guarded == (pod.permit().hasExpiry() && pod.permit().epoch() == epoch)) {

@@ -22,7 +22,7 @@ final class OperatorEndpoints {
     URI next() { return leader.orElse(service); }
 
     /** @param address where it listens itself, as in {@code 10.1.2.3:8443}; null if it is of an earlier version */
-    void answered(String address) {
+    void onResponse(String address) {
         answers = leader.isPresent();
         leader = Optional.ofNullable(address)
                 .map(a -> URI.create(service.getScheme() + "://" + a + service.getPath()))
@@ -30,7 +30,7 @@ final class OperatorEndpoints {
     }
 
     /** Returns whether another way is left that was not tried just now. */
-    boolean failed() {
+    boolean failOver() {
         var other = leader.isPresent();
         if (other && !answers) {
             remote = leader;

@@ -32,7 +32,7 @@ final class GroupVoter {
         this.group = group;
         this.home = home;
         this.uptime = uptime;
-        seat = new AtomicReference<>(VotingParticipant.restore(home.of(group), uptime.get()));
+        seat = new AtomicReference<>(VotingParticipant.restore(home.get(group), uptime.get()));
     }
 
     /** As it is now. */
@@ -67,7 +67,7 @@ final class GroupVoter {
 
     /** Answers may come in meanwhile: they change nothing that is kept. */
     private void keep(UnaryOperator<VotingParticipant> change) throws IOException {
-        home.keep(group, change.apply(seat()).persistentState());
+        home.persist(group, change.apply(seat()).persistentState());
         seat.updateAndGet(change);
     }
 
@@ -87,15 +87,15 @@ final class GroupVoter {
     }
 
     /** The next question to all voters, if this node is to run the group. */
-    Optional<VoteMessage.Asks> asks(long number) {
+    Optional<VoteMessage.Request> asks(long number) {
         var now = uptime.get();
         return seat.updateAndGet(s -> s.recordRequest(number, now)).nextRequest(home.self(), now)
-                .map(q -> new VoteMessage.Asks(group, number, q.epoch(), q.lock(), q.wantsVote()));
+                .map(q -> new VoteMessage.Request(group, number, q.epoch(), q.lock(), q.wantsVote()));
     }
 
     /** Returns whether enough are there now to ask them for votes, and were not before. */
-    boolean answered(Member by, VoteMessage.Answers note) {
-        var before = seat.getAndUpdate(s -> s.recordResponse(note.number(), by, note.yes(), note.highest()));
+    boolean answered(Member by, VoteMessage.Response note) {
+        var before = seat.getAndUpdate(s -> s.recordResponse(note.number(), by, note.granted(), note.highestEpoch()));
         return !wants(before) && wants(seat());
     }
 
@@ -109,23 +109,23 @@ final class GroupVoter {
      * @param settled epochs and their nodes, where nothing runs any more
      * @throws IOException if the disk does not keep it: then there is no answer
      */
-    Optional<VoteMessage.Answers> answer(Member asks, VoteMessage.Asks note, Map<Long, String> settled)
+    Optional<VoteMessage.Response> answer(Member asks, VoteMessage.Request note, Map<Long, String> settled)
             throws IOException {
         if (!writing.tryLock()) {
             return Optional.empty();
         }
         try {
-            var answer = seat().respond(new VoteRequest(asks, note.epoch(), note.lock(), note.votes()), uptime.get(),
+            var answer = seat().respond(new VoteRequest(asks, note.epoch(), note.lock(), note.wantsVote()), uptime.get(),
                     settled);
             keep(s -> s.withVoter(answer.next()));
-            return Optional.of(new VoteMessage.Answers(group, note.number(), answer.next().highestEpoch(), answer.granted()));
+            return Optional.of(new VoteMessage.Response(group, note.number(), answer.next().highestEpoch(), answer.granted()));
         } finally {
             writing.unlock();
         }
     }
 
     /** A node will not run the group again: this node's vote is free. It says so again and again. */
-    void over(Member by, VoteMessage.Over note) {
+    void over(Member by, VoteMessage.Release note) {
         if (writing.tryLock()) {
             try {
                 seat.updateAndGet(s -> s.withVoter(s.voter().release(by, note.epoch())));

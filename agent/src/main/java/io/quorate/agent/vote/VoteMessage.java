@@ -13,19 +13,19 @@ sealed interface VoteMessage {
      *
      * @param number that no other question of this node has
      * @param lock for how long a vote is to be kept
-     * @param votes whether it asks for a vote, or only who is there
+     * @param wantsVote whether it asks for a vote, or only who is there
      */
-    record Asks(String group, long number, long epoch, Duration lock, boolean votes) implements VoteMessage {
+    record Request(String group, long number, long epoch, Duration lock, boolean wantsVote) implements VoteMessage {
 
         /** The same, as one who only looks whether anybody is there. */
-        Asks withoutVote() {
-            return new Asks(group, number, epoch, lock, false);
+        Request asPreVote() {
+            return new Request(group, number, epoch, lock, false);
         }
     }
 
-    /** @param highest epoch that the voter knows of */
-    record Answers(String group, long number, long highest, boolean yes) implements VoteMessage {}
+    /** @param highestEpoch epoch that the voter knows of */
+    record Response(String group, long number, long highestEpoch, boolean granted) implements VoteMessage {}
 
     /** It will never run the group under this epoch again. */
-    record Over(String group, long epoch) implements VoteMessage {}
+    record Release(String group, long epoch) implements VoteMessage {}
 }

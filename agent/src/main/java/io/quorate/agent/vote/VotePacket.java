@@ -6,12 +6,12 @@ import java.util.List;
 /**
  * All that one node has to tell another one in a round.
  *
- * @param mark of who writes, which changes every few seconds
- * @param repeats the last mark that came from the other: so it sees that nobody has recorded this letter and sends it again
+ * @param nonce of who writes, which changes every few seconds
+ * @param echo the last mark that came from the other: so it sees that nobody has recorded this letter and sends it again
  */
-record VotePacket(Member from, long mark, long repeats, List<VoteMessage> notes) {
+record VotePacket(Member from, long nonce, long echo, List<VoteMessage> messages) {
 
     VotePacket {
-        notes = List.copyOf(notes);
+        messages = List.copyOf(messages);
     }
 }

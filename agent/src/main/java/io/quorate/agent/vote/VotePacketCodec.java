@@ -22,7 +22,7 @@ import javax.crypto.spec.SecretKeySpec;
 final class VotePacketCodec {
 
     /** Fits into one packet of any network. */
-    static final int MOST = 1400;
+    static final int MAX_DATAGRAM_BYTES = 1400;
 
     /** Whoever raises it has agents read the one before as well: while they are upgraded, both are there. */
     private static final byte VERSION = 1;
@@ -42,16 +42,16 @@ final class VotePacketCodec {
     }
 
     /** As many datagrams as it takes. */
-    List<ByteBuffer> write(VotePacket letter) {
-        var head = head(letter.from(), letter.mark(), letter.repeats());
+    List<ByteBuffer> encode(VotePacket letter) {
+        var head = head(letter.from(), letter.nonce(), letter.echo());
         var all = new ArrayList<ByteBuffer>();
-        for (var note : letter.notes()) {
+        for (var note : letter.messages()) {
             var key = keys.apply(note.group());
             if (key.isEmpty()) {
                 continue;
             }
             if (all.isEmpty() || all.getLast().remaining() < NOTE + MAC) {
-                all.add(ByteBuffer.allocate(MOST).put(head));
+                all.add(ByteBuffer.allocate(MAX_DATAGRAM_BYTES).put(head));
             }
             var bytes = bytes(note);
             all.getLast().put(bytes).put(mac(key.get(), head, bytes));
@@ -61,7 +61,7 @@ final class VotePacketCodec {
     }
 
     /** Empty for what no agent of this version has written. */
-    Optional<VotePacket> read(ByteBuffer datagram) {
+    Optional<VotePacket> decode(ByteBuffer datagram) {
         try {
             if (datagram.get() != VERSION) {
                 return Optional.empty();
@@ -96,9 +96,9 @@ final class VotePacketCodec {
 
     private static byte[] bytes(VoteMessage note) {
         return switch (note) {
-            case VoteMessage.Asks n -> bytes(n, ASKS, n.votes(), n.number(), n.epoch(), n.lock().toMillis());
-            case VoteMessage.Answers n -> bytes(n, ANSWERS, n.yes(), n.number(), n.highest(), 0);
-            case VoteMessage.Over n -> bytes(n, OVER, true, 0, n.epoch(), 0);
+            case VoteMessage.Request n -> bytes(n, ASKS, n.wantsVote(), n.number(), n.epoch(), n.lock().toMillis());
+            case VoteMessage.Response n -> bytes(n, ANSWERS, n.granted(), n.number(), n.highestEpoch(), 0);
+            case VoteMessage.Release n -> bytes(n, OVER, true, 0, n.epoch(), 0);
         };
     }
 
@@ -119,9 +119,9 @@ final class VotePacketCodec {
         var epoch = bytes.getLong();
         var lock = Duration.ofMillis(bytes.getLong());
         return lock.isNegative() ? Optional.empty() : switch (kind) {
-            case ASKS -> Optional.of(new VoteMessage.Asks(group, number, epoch, lock, yes));
-            case ANSWERS -> Optional.of(new VoteMessage.Answers(group, number, epoch, yes));
-            case OVER -> Optional.of(new VoteMessage.Over(group, epoch));
+            case ASKS -> Optional.of(new VoteMessage.Request(group, number, epoch, lock, yes));
+            case ANSWERS -> Optional.of(new VoteMessage.Response(group, number, epoch, yes));
+            case OVER -> Optional.of(new VoteMessage.Release(group, epoch));
             default -> Optional.empty();
         };
     }

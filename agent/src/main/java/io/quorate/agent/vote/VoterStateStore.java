@@ -53,7 +53,7 @@ public final class VoterStateStore implements AutoCloseable {
         Files.createDirectories(state);
         var member = state.resolve(MEMBER);
         if (Files.exists(member)) {
-            self = member(AtomicFile.text(member), node);
+            self = member(AtomicFile.read(member), node);
             read();
         } else if (empty()) {
             self = new Member(node, new SecureRandom().nextLong(Long.MAX_VALUE));
@@ -96,7 +96,7 @@ public final class VoterStateStore implements AutoCloseable {
     }
 
     /** Whether another process waits to speak for this folder. */
-    boolean followed() throws IOException {
+    boolean hasSuccessor() throws IOException {
         try (var next = file(state.getParent(), NEXT); var free = next.tryLock()) {
             return free == null;
         } catch (OverlappingFileLockException _) {
@@ -105,7 +105,7 @@ public final class VoterStateStore implements AutoCloseable {
     }
 
     /** Why nothing more can be kept, if that is so. */
-    Optional<String> trouble() {
+    Optional<String> problem() {
         return DiskSpace.problem(state.getParent());
     }
 
@@ -132,7 +132,7 @@ public final class VoterStateStore implements AutoCloseable {
 
     private boolean empty() throws IOException {
         try (var files = Files.list(state)) {
-            return files.allMatch(AtomicFile::half);
+            return files.allMatch(AtomicFile::isTemporary);
         }
     }
 
@@ -140,9 +140,9 @@ public final class VoterStateStore implements AutoCloseable {
         try (var files = Files.newDirectoryStream(state)) {
             for (var file : files) {
                 var name = file.getFileName().toString();
-                if (!name.equals(MEMBER) && !AtomicFile.half(file)) {
+                if (!name.equals(MEMBER) && !AtomicFile.isTemporary(file)) {
                     try {
-                        groups.put(name, VoterStateJson.read(AtomicFile.text(file)));
+                        groups.put(name, VoterStateJson.read(AtomicFile.read(file)));
                     } catch (RuntimeException e) {
                         throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
                     }
@@ -159,7 +159,7 @@ public final class VoterStateStore implements AutoCloseable {
     }
 
     /** @param group its uid */
-    VoterState of(String group) {
+    VoterState get(String group) {
         return groups.getOrDefault(group, VoterState.NONE);
     }
 
@@ -168,7 +168,7 @@ public final class VoterStateStore implements AutoCloseable {
      *
      * @throws IOException if the disk is full, or broken, or the folder was let go: then nothing was promised
      */
-    void keep(String group, VoterState promises) throws IOException {
+    void persist(String group, VoterState promises) throws IOException {
         open.readLock().lock();
         try {
             if (!lock.isOpen()) {
@@ -186,7 +186,7 @@ public final class VoterStateStore implements AutoCloseable {
     }
 
     /** The group is gone, and no other will have its uid. */
-    void forget(String group) throws IOException {
+    void remove(String group) throws IOException {
         open.readLock().lock();
         try {
             if (!lock.isOpen()) {

@@ -53,11 +53,11 @@ public final class VotingService implements AutoCloseable {
     /** The last marks of the others. */
     private final Map<Member, Long> marks = new ConcurrentHashMap<>();
     private final Map<String, GroupVoter> votes = new ConcurrentHashMap<>();
-    private final Map<String, Assignment> duties = new ConcurrentHashMap<>();
+    private final Map<String, Assignment> assignments = new ConcurrentHashMap<>();
     /** Groups that have left this node, and up to when the others wait for them unless they hear of it. */
     private final Map<String, Duration> left = new ConcurrentHashMap<>();
     private final VotePacketCodec format = new VotePacketCodec(
-            g -> duty(g).map(d -> d.key().getBytes(StandardCharsets.UTF_8)));
+            g -> assignment(g).map(d -> d.key().getBytes(StandardCharsets.UTF_8)));
     private final Set<String> leaving = ConcurrentHashMap.newKeySet();
     private final ExecutorService leavers = Executors
             .newSingleThreadExecutor(Thread.ofPlatform().daemon().name("leaving").factory());
@@ -85,35 +85,35 @@ public final class VotingService implements AutoCloseable {
     public InetSocketAddress address() { return address; }
 
     /** Why it can't promise anything more. */
-    public Optional<String> trouble() {
-        return home.trouble();
+    public Optional<String> problem() {
+        return home.problem();
     }
 
     /** Whether another process waits to speak for this node. */
-    public boolean followed() throws IOException {
-        return home.followed();
+    public boolean hasSuccessor() throws IOException {
+        return home.hasSuccessor();
     }
 
     /** It is told of a group that lists this node. What is older than what it knows, it has been told late. */
-    public void told(Assignment duty) throws IOException {
-        var known = Math.max(duty(duty.groupUid()).map(Assignment::epoch).orElse(0L),
-                holder(duty.groupUid()).map(h -> h.config().epoch()).orElse(0L));
+    public void assign(Assignment duty) throws IOException {
+        var known = Math.max(assignment(duty.groupUid()).map(Assignment::epoch).orElse(0L),
+                leaseHolder(duty.groupUid()).map(h -> h.config().epoch()).orElse(0L));
         if (duty.epoch() < known) {
             return;
         }
-        if (!duties.containsKey(duty.groupUid())) {
+        if (!assignments.containsKey(duty.groupUid())) {
             votes(duty.groupUid()).begins(duty.epoch());
         }
         if (duty.config().isPresent()) {
             votes(duty.groupUid()).told(duty.config().get());
             left.remove(duty.groupUid());
         }
-        duties.merge(duty.groupUid(), duty.retainingConfig(holder(duty.groupUid())), Assignment::updatedBy);
+        assignments.merge(duty.groupUid(), duty.retainingConfig(leaseHolder(duty.groupUid())), Assignment::updatedBy);
     }
 
     /** It promises what it is asked to where nobody has its vote. That may take as long as the disk does. */
-    public void seal() {
-        for (var duty : duties.values()) {
+    public void sealEpochs() {
+        for (var duty : assignments.values()) {
             try {
                 votes(duty.groupUid()).seal(duty.epochToSeal());
             } catch (IOException e) {
@@ -124,56 +124,56 @@ public final class VotingService implements AutoCloseable {
     }
 
     /** It will not be here to ask again: what runs by votes needs some that last, and what does not is to run elsewhere. */
-    public void end(Set<String> running) {
+    public void requestPermanentVotes(Set<String> running) {
         running.forEach(g -> votes(g).end(number.incrementAndGet()));
     }
 
     /** Whether a group runs here by votes that never run out. */
-    public boolean forGood(String group) {
+    public boolean hasPermanentLease(String group) {
         return votes(group).seat().hasPermanentLease();
     }
 
     /** Whether anybody may still want this node's vote for good. */
-    public boolean owes() {
+    public boolean hasExpiringGrant() {
         return votes.values().stream().anyMatch(v -> v.seat().hasExpiringGrant(uptime.get()));
     }
 
     /** Who has this node's vote now. */
-    public Optional<Member> vote(String group) {
+    public Optional<Member> votedFor(String group) {
         return votes(group).seat().currentGrantee(uptime.get());
     }
 
     /** Groups for which whoever has this node's vote has fallen silent. */
-    public Set<String> unheard() {
+    public Set<String> groupsWithOverdueHolder() {
         return votes.entrySet().stream().filter(v -> v.getValue().seat().voter().isRenewalOverdue(uptime.get()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
     /** The last epoch that it gave its vote for. */
-    public long voted(String group) {
+    public long lastVotedEpoch(String group) {
         return votes(group).seat().voter().vote().epoch();
     }
 
     /** Up to which epoch nobody will get it any more. */
-    public long sealed(String group) {
+    public long sealedEpoch(String group) {
         return votes(group).seat().sealedEpoch();
     }
 
     /** The group is gone, or goes on without this node. */
-    public void forget(String group) throws IOException {
-        duties.remove(group);
+    public void remove(String group) throws IOException {
+        assignments.remove(group);
         left.remove(group);
         votes.remove(group);
-        home.forget(group);
+        home.remove(group);
     }
 
-    public Optional<Assignment> duty(String group) { return Optional.ofNullable(duties.get(group)); }
+    public Optional<Assignment> assignment(String group) { return Optional.ofNullable(assignments.get(group)); }
 
-    public List<Assignment> duties() { return List.copyOf(duties.values()); }
+    public List<Assignment> assignments() { return List.copyOf(assignments.values()); }
 
     /** By what it is to run a group, and the votes that it has. */
-    public Optional<LeaseHolder> holder(String group) {
+    public Optional<LeaseHolder> leaseHolder(String group) {
         return Optional.ofNullable(votes.get(group)).flatMap(GroupVoter::holder);
     }
 
@@ -183,7 +183,7 @@ public final class VotingService implements AutoCloseable {
 
     /** Nothing of the group runs here any more, nor will under this epoch: the others need not wait. No disk holds the caller up. */
     public void left(String group, long epoch) {
-        var holder = holder(group).filter(h -> !h.released() && h.config().epoch() <= epoch);
+        var holder = leaseHolder(group).filter(h -> !h.released() && h.config().epoch() <= epoch);
         if (holder.isPresent() && leaving.add(group)) {
             leavers.execute(() -> {
                 try {
@@ -200,9 +200,9 @@ public final class VotingService implements AutoCloseable {
     }
 
     /** It asks for the votes that it needs, and tells which it needs no more. */
-    public void round() {
+    public void runRound() {
         left.values().removeIf(t -> uptime.get().compareTo(t) >= 0);
-        ask(duties.values(), _ -> true);
+        ask(assignments.values(), _ -> true);
     }
 
     private void ask(Collection<Assignment> about, Predicate<Member> whom) {
@@ -224,17 +224,17 @@ public final class VotingService implements AutoCloseable {
     private Optional<VoteMessage> note(Assignment duty) {
         // Where votes do not count it goes on to look who is there: they may count again.
         return duty.config().isPresent() || duty.withdrawn() && !duty.pods().isEmpty()
-                ? votes(duty.groupUid()).asks(number.incrementAndGet()).map(a -> duty.withdrawn() ? a.withoutVote() : a)
-                : holder(duty.groupUid()).filter(h -> h.released() && left.containsKey(duty.groupUid()))
-                        .map(h -> new VoteMessage.Over(duty.groupUid(), h.config().epoch()));
+                ? votes(duty.groupUid()).asks(number.incrementAndGet()).map(a -> duty.withdrawn() ? a.asPreVote() : a)
+                : leaseHolder(duty.groupUid()).filter(h -> h.released() && left.containsKey(duty.groupUid()))
+                        .map(h -> new VoteMessage.Release(duty.groupUid(), h.config().epoch()));
     }
 
     private void listen() {
-        var datagram = ByteBuffer.allocate(VotePacketCodec.MOST);
+        var datagram = ByteBuffer.allocate(VotePacketCodec.MAX_DATAGRAM_BYTES);
         while (channel.isOpen()) {
             try {
                 channel.receive(datagram.clear());
-                format.read(datagram.flip()).ifPresent(this::read);
+                format.decode(datagram.flip()).ifPresent(this::read);
             } catch (ClosedChannelException _) {
                 return;
             } catch (IOException | RuntimeException | OutOfMemoryError e) {
@@ -248,56 +248,56 @@ public final class VotingService implements AutoCloseable {
 
     /** What never waits for the disk is read at once. */
     private void read(VotePacket letter) {
-        if (letter.notes().isEmpty()) {
+        if (letter.messages().isEmpty()) {
             return;
         }
-        var age = mark() - letter.repeats();
+        var age = mark() - letter.echo();
         var fresh = age == 0 || age == 1;
-        var before = fresh ? marks.put(letter.from(), letter.mark()) : Long.valueOf(letter.mark());
+        var before = fresh ? marks.put(letter.from(), letter.nonce()) : Long.valueOf(letter.nonce());
         // After a start it may be any number.
-        var met = before == null || letter.mark() != before && letter.mark() != before + 1;
+        var met = before == null || letter.nonce() != before && letter.nonce() != before + 1;
         var asked = new ArrayList<VoteMessage>();
-        for (var note : letter.notes()) {
+        for (var note : letter.messages()) {
             switch (note) {
-                case VoteMessage.Asks asks -> asked.add(fresh ? asks : asks.withoutVote());
-                case VoteMessage.Over _ -> asked.add(note);
-                case VoteMessage.Answers answers -> answered(letter.from(), answers, met);
+                case VoteMessage.Request asks -> asked.add(fresh ? asks : asks.asPreVote());
+                case VoteMessage.Release _ -> asked.add(note);
+                case VoteMessage.Response answers -> answered(letter.from(), answers, met);
             }
         }
         if (!asked.isEmpty()) {
             writers.execute(() -> {
                 var answers = new HashMap<InetSocketAddress, List<VoteMessage>>();
                 for (var note : asked) {
-                    var where = duty(note.group()).map(d -> d.peers().get(letter.from()));
+                    var where = assignment(note.group()).map(d -> d.peers().get(letter.from()));
                     where.flatMap(_ -> read(letter.from(), note)).ifPresent(
                             a -> answers.computeIfAbsent(where.orElseThrow(), _ -> new ArrayList<>()).add(a));
                 }
                 // With the mark of the very letter the other knows that the answer is new, also the first time.
-                answers.forEach((to, notes) -> send(to, notes, letter.mark()));
+                answers.forEach((to, notes) -> send(to, notes, letter.nonce()));
             });
         }
     }
 
     /** @param met whether it could not know before that what it was asked is new */
-    private void answered(Member by, VoteMessage.Answers answer, boolean met) {
+    private void answered(Member by, VoteMessage.Response answer, boolean met) {
         var enough = votes(answer.group()).answered(by, answer);
         if (enough || met) {
-            ask(duty(answer.group()).stream().toList(), m -> enough || m.equals(by));
+            ask(assignment(answer.group()).stream().toList(), m -> enough || m.equals(by));
         }
     }
 
     /** Returns what is to be answered. */
-    private Optional<VoteMessage.Answers> read(Member from, VoteMessage note) {
+    private Optional<VoteMessage.Response> read(Member from, VoteMessage note) {
         var own = votes(note.group());
         try {
             return switch (note) {
-                case VoteMessage.Asks asks ->
-                    own.answer(from, asks, duty(note.group()).map(Assignment::settledEpochs).orElse(Map.of()));
-                case VoteMessage.Over over -> {
+                case VoteMessage.Request asks ->
+                    own.answer(from, asks, assignment(note.group()).map(Assignment::settledEpochs).orElse(Map.of()));
+                case VoteMessage.Release over -> {
                     own.over(from, over);
                     yield Optional.empty();
                 }
-                case VoteMessage.Answers _ -> Optional.empty();
+                case VoteMessage.Response _ -> Optional.empty();
             };
         } catch (IOException e) {
             LOG.error("no vote for {}, as it can't be written down: {}", from.node(), e.toString());
@@ -307,7 +307,7 @@ public final class VotingService implements AutoCloseable {
 
     /** @param repeats the last mark of the other */
     private void send(InetSocketAddress to, List<VoteMessage> notes, long repeats) {
-        for (var datagram : format.write(new VotePacket(self(), mark(), repeats, notes))) {
+        for (var datagram : format.encode(new VotePacket(self(), mark(), repeats, notes))) {
             try {
                 channel.send(datagram, to);
             } catch (IOException | RuntimeException e) {

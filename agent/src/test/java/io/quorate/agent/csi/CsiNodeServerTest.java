@@ -44,13 +44,13 @@ class CsiNodeServerTest {
     void start() throws IOException {
         plugin = new CsiNodeServer("w1", kubelet, new StartGate() {
             @Override
-            public OptionalLong open(String pod) { return pod.equals(POD) ? epoch : OptionalLong.empty(); }
+            public OptionalLong awaitAdmission(String pod) { return pod.equals(POD) ? epoch : OptionalLong.empty(); }
 
             @Override
-            public Optional<String> trouble() { return trouble; }
+            public Optional<String> problem() { return trouble; }
 
             @Override
-            public void ended(String pod) { ended.add(pod); }
+            public void podTerminated(String pod) { ended.add(pod); }
         });
     }
 
@@ -148,13 +148,13 @@ class CsiNodeServerTest {
     void who_starts_later_takes_over_the_sockets() throws IOException {
         try (var next = new CsiNodeServer("w2", kubelet, new StartGate() {
             @Override
-            public OptionalLong open(String pod) { return OptionalLong.empty(); }
+            public OptionalLong awaitAdmission(String pod) { return OptionalLong.empty(); }
 
             @Override
-            public Optional<String> trouble() { return trouble; }
+            public Optional<String> problem() { return trouble; }
 
             @Override
-            public void ended(String pod) { ended.add(pod); }
+            public void podTerminated(String pod) { ended.add(pod); }
         })) {
             assertThat(next).isNotNull();
             assertThat(ask("csi.v1.Node/NodeGetInfo", Message.EMPTY).text(1)).isEqualTo("w2");

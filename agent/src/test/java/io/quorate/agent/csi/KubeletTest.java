@@ -19,15 +19,15 @@ class KubeletTest {
     @Test
     void it_is_there_while_somebody_listens_on_one_of_its_sockets() throws IOException {
         var kubelet = new Kubelet(dir);
-        assertThat(kubelet.answers()).isFalse();
+        assertThat(kubelet.isRunning()).isFalse();
 
         var socket = Files.createDirectory(dir.resolve("pod-resources")).resolve("kubelet.sock");
         try (var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             server.bind(UnixDomainSocketAddress.of(socket));
-            assertThat(kubelet.answers()).isTrue();
+            assertThat(kubelet.isRunning()).isTrue();
         }
 
         assertThat(socket).as("who was killed leaves it behind").exists();
-        assertThat(kubelet.answers()).isFalse();
+        assertThat(kubelet.isRunning()).isFalse();
     }
 }

@@ -38,7 +38,7 @@ class PermitStoreTest {
                 PERMIT.asExpired()}) {
             permits.renew("db-0", next);
 
-            assertThat(permits.all()).isEqualTo(Map.of("db-0", Optional.of(next)));
+            assertThat(permits.readAll()).isEqualTo(Map.of("db-0", Optional.of(next)));
         }
         assertThatExceptionOfType(IOException.class).isThrownBy(() -> permits.put("db-1", PERMIT));
     }

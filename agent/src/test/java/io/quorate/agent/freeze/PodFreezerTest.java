@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Control groups of each version that this kernel has; as root. */
 class PodFreezerTest {
 
-    private static final String MOUNTS = "io.quorate.agent.WritingPod#mounts";
+    private static final String MOUNTS = "io.quorate.agent.freeze.WritingPod#mounts";
     private static final String BOOT = "boot-1";
 
     @TempDir
@@ -51,9 +51,9 @@ class PodFreezerTest {
         begin(mount);
         permit(false);
 
-        brake.hold();
+        brake.freezeExpired();
 
-        pod.writes();
+        pod.assertWriting();
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
@@ -63,15 +63,15 @@ class PodFreezerTest {
         permit(false);
         now = now.plusSeconds(8);
 
-        brake.hold();
-        pod.isHalted();
-        brake.regulate(permits.all());
-        pod.isSilent();
+        brake.freezeExpired();
+        pod.assertFrozen();
+        brake.reconcile(permits.readAll());
+        pod.assertNotWriting();
 
         permit(false);
-        brake.regulate(permits.all());
-        pod.writes();
-        assertThat(pod.lives()).isTrue();
+        brake.reconcile(permits.readAll());
+        pod.assertWriting();
+        assertThat(pod.isAlive()).isTrue();
         assertThat(said).containsExactly("pod " + pod.uid + " is halted: its group has no votes to run here",
                 "pod " + pod.uid + " goes on");
     }
@@ -81,14 +81,14 @@ class PodFreezerTest {
     void what_somebody_else_thaws_is_halted_again(Path mount) throws Exception {
         begin(mount);
         permits.put(pod.uid, new Permit("3f0c", 7, "an earlier boot", Duration.ofDays(1), false));
-        brake.hold();
-        pod.isHalted();
+        brake.freezeExpired();
+        pod.assertFrozen();
 
         pod.group().thaw();
-        pod.writes();
-        brake.hold();
+        pod.assertWriting();
+        brake.freezeExpired();
 
-        pod.isHalted();
+        pod.assertFrozen();
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
@@ -98,8 +98,8 @@ class PodFreezerTest {
         permit(true);
 
         Awaitility.await("it has ended").until(() -> {
-            brake.hold();
-            return !pod.lives();
+            brake.freezeExpired();
+            return !pod.isAlive();
         });
     }
 
@@ -108,13 +108,13 @@ class PodFreezerTest {
     void a_permit_that_is_taken_back_is_noticed_within_a_second(Path mount) throws Exception {
         begin(mount);
         permit(false);
-        brake.hold();
+        brake.freezeExpired();
         permits.put(pod.uid, new Permit("3f0c", 7, BOOT, Duration.ZERO, false));
 
         now = now.plusSeconds(1);
-        brake.hold();
+        brake.freezeExpired();
 
-        pod.isHalted();
+        pod.assertFrozen();
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
@@ -123,9 +123,9 @@ class PodFreezerTest {
         begin(mount);
         Files.writeString(dir.resolve("permits").resolve(pod.uid), "3f0c 7 boot-1 99999999");
 
-        brake.hold();
+        brake.freezeExpired();
 
-        pod.isHalted();
+        pod.assertFrozen();
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
@@ -135,9 +135,9 @@ class PodFreezerTest {
         permits.put("0-gone", new Permit("3f0c", 7, BOOT, Duration.ZERO, false));
         permits.put(pod.uid, new Permit("3f0c", 7, BOOT, Duration.ZERO, false));
 
-        brake.hold();
+        brake.freezeExpired();
 
-        pod.isHalted();
+        pod.assertFrozen();
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
@@ -147,9 +147,9 @@ class PodFreezerTest {
         permits.put(pod.uid, new Permit("3f0c", 7, BOOT, Duration.ZERO, false));
         Files.createDirectory(dir.resolve("permits").resolve("lost+found"));
 
-        brake.hold();
+        brake.freezeExpired();
 
-        pod.isHalted();
+        pod.assertFrozen();
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
@@ -157,27 +157,27 @@ class PodFreezerTest {
     void when_the_permits_are_lost_the_last_ones_count(Path mount) throws Exception {
         begin(mount);
         permit(false);
-        brake.hold();
+        brake.freezeExpired();
         Files.move(dir.resolve("permits"), dir.resolve("gone"));
 
-        brake.hold();
-        pod.writes();
+        brake.freezeExpired();
+        pod.assertWriting();
         now = now.plusSeconds(8);
-        brake.hold();
+        brake.freezeExpired();
 
-        pod.isHalted();
+        pod.assertFrozen();
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource(MOUNTS)
     void guard_halts_it_though_there_is_no_agent(Path mount) throws Exception {
         begin(mount);
-        permits.put(pod.uid, new Permit("3f0c", 7, BootClock.boot(), BootClock.uptime(), false));
+        permits.put(pod.uid, new Permit("3f0c", 7, BootClock.bootId(), BootClock.uptime(), false));
         var guard = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
                 System.getProperty("java.class.path"), Guard.class.getName(), dir.resolve("permits").toString(),
                 pod.root.toString()).inheritIO().start();
         try {
-            pod.isHalted();
+            pod.assertFrozen();
         } finally {
             guard.destroyForcibly().waitFor();
         }

@@ -45,23 +45,23 @@ public final class WritingPod implements AutoCloseable {
         return Cgroup.find(root, Set.of(uid)).get(uid);
     }
 
-    public void ends() { writer.destroyForcibly(); }
+    public void kill() { writer.destroyForcibly(); }
 
-    public boolean lives() { return writer.isAlive(); }
+    public boolean isAlive() { return writer.isAlive(); }
 
-    public void writes() throws IOException {
+    public void assertWriting() throws IOException {
         var before = Files.size(lines);
         Awaitility.await("it writes").until(() -> Files.size(lines) > before);
     }
 
-    public void isHalted() throws IOException, InterruptedException {
+    public void assertFrozen() throws IOException, InterruptedException {
         var found = group();
-        Awaitility.await("it is frozen").until(found::frozen);
-        isSilent();
+        Awaitility.await("it is frozen").until(found::isFrozen);
+        assertNotWriting();
     }
 
     /** Another process does much meanwhile. */
-    void isSilent() throws IOException, InterruptedException {
+    void assertNotWriting() throws IOException, InterruptedException {
         var before = Files.size(lines);
         assertThat(new ProcessBuilder("sh", "-c", "i=0; while [ $i -lt 20000 ]; do i=$((i+1)); done").start().waitFor())
                 .isZero();
@@ -70,7 +70,7 @@ public final class WritingPod implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        ends();
+        kill();
         group().thaw();
         Awaitility.await().until(() -> Files.readAllLines(group.resolve("cgroup.procs")).isEmpty());
         Files.delete(group);

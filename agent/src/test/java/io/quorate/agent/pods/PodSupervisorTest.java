@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Three nodes' agents that talk on loopback, and a process that writes for as long as they let it. Their time is the test's. */
 class PodSupervisorTest {
 
-    private static final String MOUNTS = "io.quorate.agent.WritingPod#mounts";
+    private static final String MOUNTS = "io.quorate.agent.freeze.WritingPod#mounts";
     private static final String GROUP = UUID.randomUUID().toString();
     private static final String KEY = "secret";
     private static final LeaseTiming TERMS = LeaseTiming.of(Duration.ofSeconds(8));
@@ -104,7 +104,7 @@ class PodSupervisorTest {
     private void tell(int node, long epoch, boolean runs, Map<Member, InetSocketAddress> owners) throws IOException {
         var licence = new VotingConfig(epoch, List.copyOf(owners.keySet()), TERMS);
         agents.get(node)
-                .told(new Assignment(GROUP, "shop/orders-db", KEY, owners, epoch,
+                .assign(new Assignment(GROUP, "shop/orders-db", KEY, owners, epoch,
                         Optional.of(licence).filter(_ -> runs),
                         false, 0, Map.of(),
                         runs ? Set.of(pod.uid) : Set.of()));
@@ -115,8 +115,8 @@ class PodSupervisorTest {
     /** Round after round, until the node lets the pod start. */
     private void awaitStart(int node) {
         Awaitility.await("it may start").until(() -> {
-            agents.get(node).round();
-            return pods.get(node).admitted(pod.uid).isPresent();
+            agents.get(node).runRound();
+            return pods.get(node).tryAdmit(pod.uid).isPresent();
         });
     }
 
@@ -124,14 +124,14 @@ class PodSupervisorTest {
     @MethodSource(MOUNTS)
     void a_group_runs_where_it_is_told_to_and_most_owners_agree(Path mount) throws Exception {
         begin(mount);
-        assertThat(pods.getFirst().admitted(pod.uid)).as("it has asked nobody yet").isEmpty();
+        assertThat(pods.getFirst().tryAdmit(pod.uid)).as("it has asked nobody yet").isEmpty();
 
         awaitStart(0);
 
-        assertThat(pods.getFirst().open(pod.uid)).hasValue(1);
-        assertThat(pods.get(1).admitted(pod.uid)).isEmpty();
-        pods.getFirst().look();
-        pod.writes();
+        assertThat(pods.getFirst().awaitAdmission(pod.uid)).hasValue(1);
+        assertThat(pods.get(1).tryAdmit(pod.uid)).isEmpty();
+        pods.getFirst().reconcile();
+        pod.assertWriting();
     }
 
     /** While its machine is switched off, an agent waits for that. */
@@ -140,11 +140,11 @@ class PodSupervisorTest {
     void what_has_ended_runs_no_more(Path mount) throws Exception {
         begin(mount);
         awaitStart(0);
-        assertThat(pods.getFirst().running()).containsExactly(GROUP);
+        assertThat(pods.getFirst().runningGroups()).containsExactly(GROUP);
 
-        pod.ends();
+        pod.kill();
 
-        Awaitility.await("nothing runs").until(() -> pods.getFirst().running().isEmpty());
+        Awaitility.await("nothing runs").until(() -> pods.getFirst().runningGroups().isEmpty());
     }
 
     /** Its kubelet makes none, or elsewhere. */
@@ -152,19 +152,19 @@ class PodSupervisorTest {
     void where_pods_have_no_control_groups_none_starts_and_the_node_says_why() throws Exception {
         var here = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var agent = new VotingService(VoterStateStore.open(dir.resolve("w1"), "w1"), now::get, here)) {
-            agent.told(
+            agent.assign(
                     new Assignment(GROUP, "shop/orders-db", KEY, Map.of(), 1, Optional.empty(), false, 0, Map.of(),
                             Set.of("db-0")));
             var own = new PodSupervisor(agent, new PermitStore(dir.resolve("permits"), System.out::println),
                     new ReleasedPodStore(dir.resolve("released")), dir, "boot-1",
                     () -> now.updateAndGet(t -> t.plusSeconds(1)));
-            assertThat(own.trouble()).isEmpty();
+            assertThat(own.problem()).isEmpty();
 
-            assertThat(own.open("db-0")).isEmpty();
+            assertThat(own.awaitAdmission("db-0")).isEmpty();
 
-            assertThat(own.trouble()).get().asString().endsWith("set cgroupsPerQOS: true for its kubelet");
+            assertThat(own.problem()).get().asString().endsWith("set cgroupsPerQOS: true for its kubelet");
             now.updateAndGet(t -> t.plusSeconds(600));
-            assertThat(own.trouble()).as("another pod may try").isEmpty();
+            assertThat(own.problem()).as("another pod may try").isEmpty();
         }
     }
 
@@ -173,21 +173,21 @@ class PodSupervisorTest {
     void when_agents_are_taken_away_groups_go_on_as_most_others_have_promised_that_they_may(Path mount)
             throws Exception {
         begin(mount);
-        assertThat(pods.getFirst().guarded()).isFalse();
+        assertThat(pods.getFirst().hasExpiringPermits()).isFalse();
         awaitStart(0);
-        assertThat(pods.getFirst().guarded()).isTrue();
+        assertThat(pods.getFirst().hasExpiringPermits()).isTrue();
 
-        agents.getFirst().end(Set.of(GROUP));
+        agents.getFirst().requestPermanentVotes(Set.of(GROUP));
         Awaitility.await("it runs for good").until(() -> {
-            agents.getFirst().round();
-            pods.getFirst().look();
-            return !pods.getFirst().guarded();
+            agents.getFirst().runRound();
+            pods.getFirst().reconcile();
+            return !pods.getFirst().hasExpiringPermits();
         });
         passes(100_000);
-        pods.getFirst().look();
-        pod.writes();
-        assertThat(agents.get(1).owes()).isFalse();
-        assertThat(agents.get(1).vote(GROUP)).as("nobody can follow without another proof").isPresent();
+        pods.getFirst().reconcile();
+        pod.assertWriting();
+        assertThat(agents.get(1).hasExpiringGrant()).isFalse();
+        assertThat(agents.get(1).votedFor(GROUP)).as("nobody can follow without another proof").isPresent();
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
@@ -195,13 +195,13 @@ class PodSupervisorTest {
     void an_agent_that_ends_without_the_others_halts_what_it_guards(Path mount) throws Exception {
         begin(mount);
         awaitStart(0);
-        pods.getFirst().look();
-        pod.writes();
+        pods.getFirst().reconcile();
+        pod.assertWriting();
 
-        agents.getFirst().end(Set.of(GROUP));
-        pods.getFirst().halt();
+        agents.getFirst().requestPermanentVotes(Set.of(GROUP));
+        pods.getFirst().freezeAll();
 
-        pod.isHalted();
+        pod.assertFrozen();
     }
 
     /** Its node is back, and runs the group again: what ran before its votes were gone stays halted. */
@@ -210,17 +210,17 @@ class PodSupervisorTest {
     void what_was_replaced_does_not_go_on_with_a_group_that_needs_no_votes_any_more(Path mount) throws Exception {
         begin(mount);
         awaitStart(0);
-        pods.getFirst().look();
+        pods.getFirst().reconcile();
         passes(30);
-        pods.getFirst().look();
-        pod.isHalted();
+        pods.getFirst().reconcile();
+        pod.assertFrozen();
 
         agents.getFirst()
-                .told(new Assignment(GROUP, "shop/orders-db", KEY, owners(), 1, Optional.empty(), true, 0, Map.of(),
+                .assign(new Assignment(GROUP, "shop/orders-db", KEY, owners(), 1, Optional.empty(), true, 0, Map.of(),
                         Set.of("another")));
-        pods.getFirst().look();
+        pods.getFirst().reconcile();
 
-        pod.isHalted();
+        pod.assertFrozen();
     }
 
     /** Somebody has deleted the group. What has lost its votes may have been replaced before. */
@@ -229,12 +229,12 @@ class PodSupervisorTest {
     void of_a_group_that_is_gone_only_what_has_votes_goes_on(Path mount) throws Exception {
         begin(mount);
         awaitStart(0);
-        pods.getFirst().look();
+        pods.getFirst().reconcile();
 
-        pods.getFirst().forget(GROUP, true);
+        pods.getFirst().removeGroup(GROUP, true);
         passes(100_000);
-        pods.getFirst().look();
-        pod.writes();
+        pods.getFirst().reconcile();
+        pod.assertWriting();
     }
 
     /** Its kubelet asks again after each start of its own, also after a boot, when no permit is left. */
@@ -244,17 +244,17 @@ class PodSupervisorTest {
         begin(mount);
         awaitStart(0);
 
-        pods.getFirst().forget(GROUP, true);
+        pods.getFirst().removeGroup(GROUP, true);
 
         var booted = new PodSupervisor(agents.getFirst(),
                 new PermitStore(dir.resolve("permits-anew"), System.out::println),
                 new ReleasedPodStore(dir.resolve("released-0")), pod.root, "boot-2", now::get);
-        agents.getFirst().forget(GROUP);
+        agents.getFirst().remove(GROUP);
 
-        assertThat(booted.admitted(pod.uid)).hasValue(1);
+        assertThat(booted.tryAdmit(pod.uid)).hasValue(1);
 
-        booted.ended(pod.uid);
-        assertThat(booted.admitted(pod.uid)).as("nobody knows of it").isEmpty();
+        booted.podTerminated(pod.uid);
+        assertThat(booted.tryAdmit(pod.uid)).as("nobody knows of it").isEmpty();
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
@@ -262,14 +262,14 @@ class PodSupervisorTest {
     void of_a_group_that_is_gone_what_has_no_votes_ends(Path mount) throws Exception {
         begin(mount);
         awaitStart(0);
-        pods.getFirst().look();
+        pods.getFirst().reconcile();
         passes(30);
-        pods.getFirst().look();
+        pods.getFirst().reconcile();
 
-        pods.getFirst().forget(GROUP, true);
+        pods.getFirst().removeGroup(GROUP, true);
 
         assertThat(
-                new PermitStore(dir.resolve("permits-0"), System.out::println).all().get(pod.uid).orElseThrow().revoked())
+                new PermitStore(dir.resolve("permits-0"), System.out::println).readAll().get(pod.uid).orElseThrow().revoked())
                 .isTrue();
     }
 
@@ -279,32 +279,32 @@ class PodSupervisorTest {
     void once_its_votes_have_run_out_the_others_seal_its_epoch_and_it_never_runs_again(Path mount) throws Exception {
         begin(mount);
         awaitStart(0);
-        pods.getFirst().look();
-        assertThat(pods.getFirst().started().get(GROUP)).singleElement().returns(pod.uid, PodSupervisor.Started::uid)
+        pods.getFirst().reconcile();
+        assertThat(pods.getFirst().startedPods().get(GROUP)).singleElement().returns(pod.uid, PodSupervisor.StartedPod::uid)
                 .returns(true, p -> p.permit().hasExpiry());
         var seal = new Assignment(GROUP, "shop/orders-db", KEY, owners(), 1, Optional.empty(), false, 1, Map.of(),
                 Set.of());
         Awaitility.await("it has their votes")
-                .until(() -> agents.subList(1, 3).stream().allMatch(a -> a.vote(GROUP).isPresent()));
+                .until(() -> agents.subList(1, 3).stream().allMatch(a -> a.votedFor(GROUP).isPresent()));
         for (var other : agents.subList(1, 3)) {
-            other.told(seal);
-            assertThat(other.vote(GROUP)).isPresent();
+            other.assign(seal);
+            assertThat(other.votedFor(GROUP)).isPresent();
         }
 
         Awaitility.await("they promise").until(() -> {
             // Again and again: a question may still be on its way.
             passes(30);
-            agents.subList(1, 3).forEach(VotingService::seal);
-            return agents.subList(1, 3).stream().allMatch(a -> a.sealed(GROUP) == 1);
+            agents.subList(1, 3).forEach(VotingService::sealEpochs);
+            return agents.subList(1, 3).stream().allMatch(a -> a.sealedEpoch(GROUP) == 1);
         });
 
-        agents.getFirst().round();
-        pods.getFirst().look();
-        pod.isHalted();
-        agents.getFirst().told(seal);
+        agents.getFirst().runRound();
+        pods.getFirst().reconcile();
+        pod.assertFrozen();
+        agents.getFirst().assign(seal);
         Awaitility.await("it has ended").until(() -> {
-            pods.getFirst().look();
-            return !pod.lives();
+            pods.getFirst().reconcile();
+            return !pod.isAlive();
         });
     }
 
@@ -317,16 +317,16 @@ class PodSupervisorTest {
         agents.get(2).close();
 
         passes(8);
-        agents.getFirst().round();
-        pods.getFirst().look();
-        pod.isHalted();
+        agents.getFirst().runRound();
+        pods.getFirst().reconcile();
+        pod.assertFrozen();
 
         start(1, agents.get(1).address().getPort());
         tell(1, 1, false);
         awaitStart(0);
-        pods.getFirst().look();
-        pod.writes();
-        assertThat(pod.lives()).isTrue();
+        pods.getFirst().reconcile();
+        pod.assertWriting();
+        assertThat(pod.isAlive()).isTrue();
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
@@ -341,13 +341,13 @@ class PodSupervisorTest {
         tell(1, 2, true);
 
         passes(8);
-        agents.getFirst().round();
-        pods.getFirst().look();
-        pod.isHalted();
-        agents.get(1).round();
+        agents.getFirst().runRound();
+        pods.getFirst().reconcile();
+        pod.assertFrozen();
+        agents.get(1).runRound();
         Awaitility.await("the third has answered").until(
-                () -> agents.get(1).holder(GROUP).orElseThrow().lastResponses().containsKey(agents.get(2).self()));
-        assertThat(pods.get(1).admitted(pod.uid)).isEmpty();
+                () -> agents.get(1).leaseHolder(GROUP).orElseThrow().lastResponses().containsKey(agents.get(2).self()));
+        assertThat(pods.get(1).tryAdmit(pod.uid)).isEmpty();
 
         passes(2);
         awaitStart(1);
@@ -360,13 +360,13 @@ class PodSupervisorTest {
         awaitStart(0);
 
         startAnew(0);
-        pods.getFirst().look();
-        pod.writes();
+        pods.getFirst().reconcile();
+        pod.assertWriting();
         tell(0, 1, true);
-        pods.getFirst().look();
+        pods.getFirst().reconcile();
 
-        pod.writes();
-        assertThat(pod.group().held()).isFalse();
+        pod.assertWriting();
+        assertThat(pod.group().isFreezeRequested()).isFalse();
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
@@ -374,16 +374,16 @@ class PodSupervisorTest {
     void a_group_that_moves_as_planned_waits_for_no_time(Path mount) throws Exception {
         begin(mount);
         awaitStart(0);
-        pods.getFirst().ended(pod.uid);
+        pods.getFirst().podTerminated(pod.uid);
         tell(0, 2, false);
         tell(1, 2, true);
 
-        pods.getFirst().look();
+        pods.getFirst().reconcile();
 
         Awaitility.await("the others have heard that the first is done").until(() -> {
-            agents.getFirst().round();
-            agents.get(1).round();
-            return pods.get(1).admitted(pod.uid).isPresent();
+            agents.getFirst().runRound();
+            agents.get(1).runRound();
+            return pods.get(1).tryAdmit(pod.uid).isPresent();
         });
     }
 
@@ -396,8 +396,8 @@ class PodSupervisorTest {
         tell(0, 2, false);
 
         Awaitility.await("it has ended").until(() -> {
-            pods.getFirst().look();
-            return !pod.lives();
+            pods.getFirst().reconcile();
+            return !pod.isAlive();
         });
     }
 
@@ -409,14 +409,14 @@ class PodSupervisorTest {
         awaitStart(0);
 
         tell(0, 2, true);
-        pods.getFirst().look();
-        pod.writes();
+        pods.getFirst().reconcile();
+        pod.assertWriting();
 
         awaitStart(0);
         passes(7);
-        pods.getFirst().look();
-        pod.writes();
-        assertThat(pods.getFirst().open(pod.uid)).hasValue(2);
+        pods.getFirst().reconcile();
+        pod.assertWriting();
+        assertThat(pods.getFirst().awaitAdmission(pod.uid)).hasValue(2);
     }
 
     /** By an operator that does not lead any more. */
@@ -427,11 +427,11 @@ class PodSupervisorTest {
         tell(0, 2, true);
 
         agents.getFirst()
-                .told(new Assignment(GROUP, "shop/orders-db", KEY, owners(), 1, Optional.empty(), false, 0, Map.of(),
+                .assign(new Assignment(GROUP, "shop/orders-db", KEY, owners(), 1, Optional.empty(), false, 0, Map.of(),
                         Set.of(pod.uid)));
 
-        assertThat(agents.getFirst().duty(GROUP)).map(Assignment::epoch).contains(2L);
-        assertThat(pods.getFirst().admitted(pod.uid)).isEmpty();
+        assertThat(agents.getFirst().assignment(GROUP)).map(Assignment::epoch).contains(2L);
+        assertThat(pods.getFirst().tryAdmit(pod.uid)).isEmpty();
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
@@ -439,13 +439,13 @@ class PodSupervisorTest {
     void a_group_without_a_licence_needs_no_votes(Path mount) throws Exception {
         begin(mount);
         agents.getFirst()
-                .told(new Assignment(GROUP, "shop/orders-db", KEY, owners(), 2, Optional.empty(), false, 0, Map.of(),
+                .assign(new Assignment(GROUP, "shop/orders-db", KEY, owners(), 2, Optional.empty(), false, 0, Map.of(),
                         Set.of(pod.uid)));
 
-        assertThat(pods.getFirst().admitted(pod.uid)).hasValue(2);
+        assertThat(pods.getFirst().tryAdmit(pod.uid)).hasValue(2);
         passes(100_000);
-        pods.getFirst().look();
+        pods.getFirst().reconcile();
 
-        pod.writes();
+        pod.assertWriting();
     }
 }

@@ -54,41 +54,41 @@ class AssignmentStoreTest {
 
     @Test
     void what_was_told_is_told_once_and_again_after_a_start() throws IOException {
-        assertThat(duties.news().told()).containsExactlyInAnyOrder(RUNS, VOTES);
-        assertThat(duties.news()).isEqualTo(new AssignmentStore.News(List.of(), Set.of()));
+        assertThat(duties.pollChanges().updated()).containsExactlyInAnyOrder(RUNS, VOTES);
+        assertThat(duties.pollChanges()).isEqualTo(new AssignmentStore.Changes(List.of(), Set.of()));
 
-        assertThat(new AssignmentStore(dir.resolve("duties")).news().told()).containsExactlyInAnyOrder(RUNS, VOTES);
+        assertThat(new AssignmentStore(dir.resolve("duties")).pollChanges().updated()).containsExactlyInAnyOrder(RUNS, VOTES);
     }
 
     @Test
     void the_disk_is_read_only_once_something_was_written() throws IOException {
-        duties.news();
+        duties.pollChanges();
         Files.delete(dir.resolve("duties").resolve(VOTES.groupUid()));
-        assertThat(duties.news().gone()).isEmpty();
+        assertThat(duties.pollChanges().removed()).isEmpty();
 
         var next = new Assignment(VOTES.groupUid(), VOTES.name(), VOTES.key(), VOTES.peers(), 4, Optional.empty(), false,
                 2,
                 Map.of(), Set.of());
         duties.put(next);
 
-        assertThat(duties.news().told()).containsExactly(next);
+        assertThat(duties.pollChanges().updated()).containsExactly(next);
     }
 
     @Test
     void a_group_that_is_gone_is_told_of_once() throws IOException {
-        duties.news();
+        duties.pollChanges();
         duties.remove(RUNS.groupUid());
 
-        assertThat(duties.news()).isEqualTo(new AssignmentStore.News(List.of(), Set.of(RUNS.groupUid())));
-        assertThat(duties.news().gone()).isEmpty();
+        assertThat(duties.pollChanges()).isEqualTo(new AssignmentStore.Changes(List.of(), Set.of(RUNS.groupUid())));
+        assertThat(duties.pollChanges().removed()).isEmpty();
     }
 
     @Test
     void what_could_not_be_written_down_is_news_again() throws IOException {
-        duties.news();
-        duties.again(VOTES.groupUid());
+        duties.pollChanges();
+        duties.redeliver(VOTES.groupUid());
 
-        assertThat(duties.news().told()).containsExactly(VOTES);
+        assertThat(duties.pollChanges().updated()).containsExactly(VOTES);
     }
 
     @ParameterizedTest
@@ -103,6 +103,6 @@ class AssignmentStoreTest {
     void what_is_broken_spoils_no_other_group(String broken) throws IOException {
         Files.writeString(dir.resolve("duties").resolve(RUNS.groupUid()), broken);
 
-        assertThat(duties.news()).isEqualTo(new AssignmentStore.News(List.of(VOTES), Set.of()));
+        assertThat(duties.pollChanges()).isEqualTo(new AssignmentStore.Changes(List.of(VOTES), Set.of()));
     }
 }

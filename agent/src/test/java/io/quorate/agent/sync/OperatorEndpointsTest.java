@@ -15,35 +15,35 @@ class OperatorEndpointsTest {
     @Test
     void who_answered_is_asked_again_by_its_own_address_until_it_fails() {
         assertThat(operators.next()).isEqualTo(SERVICE);
-        operators.answered("10.1.2.3:8443");
+        operators.onResponse("10.1.2.3:8443");
         assertThat(operators.next()).isEqualTo(LEADER);
-        operators.answered("10.1.2.3:8443");
+        operators.onResponse("10.1.2.3:8443");
 
-        assertThat(operators.failed()).as("the Service is left").isTrue();
+        assertThat(operators.failOver()).as("the Service is left").isTrue();
         assertThat(operators.next()).isEqualTo(SERVICE);
-        assertThat(operators.failed()).isFalse();
+        assertThat(operators.failOver()).isFalse();
 
-        operators.answered("10.1.2.3:8443");
+        operators.onResponse("10.1.2.3:8443");
         assertThat(operators.next()).as("it was there before").isEqualTo(LEADER);
     }
 
     /** As while both are being upgraded. */
     @Test
     void a_replica_that_does_not_tell_its_address_is_asked_by_the_service() {
-        operators.answered(null);
+        operators.onResponse(null);
 
         assertThat(operators.next()).isEqualTo(SERVICE);
     }
 
     @Test
     void a_replica_that_never_answered_by_its_address_is_asked_by_the_service() {
-        operators.answered("10.1.2.3:8443");
-        operators.failed();
+        operators.onResponse("10.1.2.3:8443");
+        operators.failOver();
 
-        operators.answered("10.1.2.3:8443");
+        operators.onResponse("10.1.2.3:8443");
 
         assertThat(operators.next()).isEqualTo(SERVICE);
-        operators.answered("10.1.2.4:8443");
+        operators.onResponse("10.1.2.4:8443");
         assertThat(operators.next()).isEqualTo(URI.create("https://10.1.2.4:8443/agents"));
     }
 }

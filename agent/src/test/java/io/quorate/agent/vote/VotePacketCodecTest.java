@@ -16,7 +16,7 @@ class VotePacketCodecTest {
     private static final String DB = "3f0c9a52-6a1e-4c57-9a3e-0f4d2a6b8c11";
     private static final String MQ = "c1b5f3f0-0b3d-4d07-8f0d-7f6f1c0f9a22";
     private static final Member FROM = new Member("w1", 11);
-    private static final VoteMessage.Asks ASKS = new VoteMessage.Asks(DB, -5, 7, Duration.ofSeconds(10), true);
+    private static final VoteMessage.Request ASKS = new VoteMessage.Request(DB, -5, 7, Duration.ofSeconds(10), true);
 
     private static VotePacketCodec knowing(Map<String, String> keys) {
         return new VotePacketCodec(g -> Optional.ofNullable(keys.get(g)).map(String::getBytes));
@@ -25,33 +25,33 @@ class VotePacketCodecTest {
     private final VotePacketCodec format = knowing(Map.of(DB, "secret", MQ, "other"));
 
     private ByteBuffer written(VoteMessage... notes) {
-        return format.write(new VotePacket(FROM, 3, 4, List.of(notes))).getFirst();
+        return format.encode(new VotePacket(FROM, 3, 4, List.of(notes))).getFirst();
     }
 
     @Test
     void all_notes_arrive_as_they_were_written() {
         var letter = new VotePacket(FROM, 3, 4,
-                List.of(ASKS, new VoteMessage.Asks(MQ, 6, 1, Duration.ofSeconds(5), false),
-                        new VoteMessage.Answers(DB, -5, 8, true), new VoteMessage.Answers(MQ, 6, 1, false),
-                        new VoteMessage.Over(DB, 7)));
+                List.of(ASKS, new VoteMessage.Request(MQ, 6, 1, Duration.ofSeconds(5), false),
+                        new VoteMessage.Response(DB, -5, 8, true), new VoteMessage.Response(MQ, 6, 1, false),
+                        new VoteMessage.Release(DB, 7)));
 
-        assertThat(format.write(letter)).singleElement().satisfies(d -> assertThat(format.read(d)).contains(letter));
+        assertThat(format.encode(letter)).singleElement().satisfies(d -> assertThat(format.decode(d)).contains(letter));
     }
 
     @Test
     void many_notes_are_several_datagrams() {
-        var many = format.write(new VotePacket(FROM, 3, 4, Collections.nCopies(60, ASKS)));
+        var many = format.encode(new VotePacket(FROM, 3, 4, Collections.nCopies(60, ASKS)));
 
         assertThat(many).hasSize(3).allSatisfy(d -> assertThat(d.remaining()).isLessThanOrEqualTo(1400));
-        assertThat(many.stream().mapToInt(d -> format.read(d).orElseThrow().notes().size()).sum()).isEqualTo(60);
+        assertThat(many.stream().mapToInt(d -> format.decode(d).orElseThrow().messages().size()).sum()).isEqualTo(60);
     }
 
     @Test
     void who_does_not_own_the_group_is_not_heard() {
         var stranger = knowing(Map.of(DB, "guessed", MQ, "other"));
-        var letter = stranger.write(new VotePacket(FROM, 3, 4, List.of(ASKS, new VoteMessage.Over(MQ, 7)))).getFirst();
+        var letter = stranger.encode(new VotePacket(FROM, 3, 4, List.of(ASKS, new VoteMessage.Release(MQ, 7)))).getFirst();
 
-        assertThat(format.read(letter).orElseThrow().notes()).containsExactly(new VoteMessage.Over(MQ, 7));
+        assertThat(format.decode(letter).orElseThrow().messages()).containsExactly(new VoteMessage.Release(MQ, 7));
     }
 
     @Test
@@ -59,19 +59,19 @@ class VotePacketCodecTest {
         var letter = written(ASKS);
         letter.put(8, (byte) 12);
 
-        assertThat(format.read(letter)).contains(new VotePacket(new Member("w1", 12), 3, 4, List.of()));
+        assertThat(format.decode(letter)).contains(new VotePacket(new Member("w1", 12), 3, 4, List.of()));
     }
 
     @Test
     void what_is_cut_off_or_of_another_version_is_nothing() {
-        assertThat(format.read(written(ASKS).limit(60))).isEmpty();
-        assertThat(format.read(written(ASKS).put(0, (byte) 2))).isEmpty();
-        assertThat(format.read(ByteBuffer.allocate(0))).isEmpty();
+        assertThat(format.decode(written(ASKS).limit(60))).isEmpty();
+        assertThat(format.decode(written(ASKS).put(0, (byte) 2))).isEmpty();
+        assertThat(format.decode(ByteBuffer.allocate(0))).isEmpty();
     }
 
     @Test
     void groups_that_nobody_told_of_are_left_out() {
-        assertThat(knowing(Map.of()).write(new VotePacket(FROM, 3, 4, List.of(ASKS)))).isEmpty();
-        assertThat(knowing(Map.of()).read(written(ASKS))).contains(new VotePacket(FROM, 3, 4, List.of()));
+        assertThat(knowing(Map.of()).encode(new VotePacket(FROM, 3, 4, List.of(ASKS)))).isEmpty();
+        assertThat(knowing(Map.of()).decode(written(ASKS))).contains(new VotePacket(FROM, 3, 4, List.of()));
     }
 }

@@ -57,12 +57,12 @@ class VoterStateStoreTest {
         Member self;
         try (var home = VoterStateStore.open(folder, "w1")) {
             self = home.self();
-            home.keep(DB, GRANTED);
+            home.persist(DB, GRANTED);
         }
         try (var home = VoterStateStore.open(folder, "w1")) {
             assertThat(home.self()).isEqualTo(self).returns("w1", Member::node);
-            assertThat(home.of(DB)).isEqualTo(GRANTED);
-            assertThat(home.of("another")).isEqualTo(VoterState.NONE);
+            assertThat(home.get(DB)).isEqualTo(GRANTED);
+            assertThat(home.get("another")).isEqualTo(VoterState.NONE);
         }
     }
 
@@ -70,10 +70,10 @@ class VoterStateStoreTest {
     void a_sealed_group_that_this_node_never_ran_is_read_as_written() throws IOException {
         var sealed = new VoterState(new PersistedVote(7, Optional.empty(), Duration.ZERO), Optional.empty(), false);
         try (var home = VoterStateStore.open(folder, "w1")) {
-            home.keep(DB, sealed);
+            home.persist(DB, sealed);
         }
         try (var home = VoterStateStore.open(folder, "w1")) {
-            assertThat(home.of(DB)).isEqualTo(sealed);
+            assertThat(home.get(DB)).isEqualTo(sealed);
         }
     }
 
@@ -84,14 +84,14 @@ class VoterStateStoreTest {
         Member before;
         try (var home = VoterStateStore.open(folder, "w1")) {
             before = home.self();
-            home.keep("another", GRANTED);
-            home.keep(DB, GRANTED);
+            home.persist("another", GRANTED);
+            home.persist(DB, GRANTED);
         }
         Files.writeString(folder.resolve("state").resolve(DB), broken);
 
         try (var home = VoterStateStore.open(folder, "w1")) {
             assertThat(home.self()).isNotEqualTo(before);
-            assertThat(home.of("another")).isEqualTo(VoterState.NONE);
+            assertThat(home.get("another")).isEqualTo(VoterState.NONE);
             assertThat(folder.resolve("broken-1").resolve(DB)).hasContent(broken);
         }
     }
@@ -102,49 +102,49 @@ class VoterStateStoreTest {
         Member self;
         try (var home = VoterStateStore.open(folder, "w1")) {
             self = home.self();
-            home.keep(DB, GRANTED);
+            home.persist(DB, GRANTED);
         }
         var file = folder.resolve("state").resolve(DB);
         Files.writeString(file, Files.readString(file).replaceFirst("\\{", "{\"since\":\"today\","));
 
         try (var home = VoterStateStore.open(folder, "w1")) {
             assertThat(home.self()).isEqualTo(self);
-            assertThat(home.of(DB)).isEqualTo(GRANTED);
+            assertThat(home.get(DB)).isEqualTo(GRANTED);
         }
     }
 
     @Test
     void who_has_lost_only_his_number_is_somebody_else_too() throws IOException {
         try (var home = VoterStateStore.open(folder, "w1")) {
-            home.keep(DB, GRANTED);
+            home.persist(DB, GRANTED);
         }
         Files.delete(folder.resolve("state").resolve("member"));
 
         try (var home = VoterStateStore.open(folder, "w1")) {
-            assertThat(home.of(DB)).isEqualTo(VoterState.NONE);
+            assertThat(home.get(DB)).isEqualTo(VoterState.NONE);
         }
     }
 
     @Test
     void a_disk_that_comes_to_another_node_has_promised_nothing() throws IOException {
         try (var home = VoterStateStore.open(folder, "w1")) {
-            home.keep(DB, GRANTED);
+            home.persist(DB, GRANTED);
         }
         try (var home = VoterStateStore.open(folder, "w9")) {
             assertThat(home.self().node()).isEqualTo("w9");
-            assertThat(home.of(DB)).isEqualTo(VoterState.NONE);
+            assertThat(home.get(DB)).isEqualTo(VoterState.NONE);
         }
     }
 
     @Test
     void a_write_that_was_cut_off_changes_nothing() throws IOException {
         try (var home = VoterStateStore.open(folder, "w1")) {
-            home.keep(DB, GRANTED);
+            home.persist(DB, GRANTED);
         }
         Files.writeString(folder.resolve("state").resolve(DB + ".half"), "{\"schema\":1,\"ep");
 
         try (var home = VoterStateStore.open(folder, "w1")) {
-            assertThat(home.of(DB)).isEqualTo(GRANTED);
+            assertThat(home.get(DB)).isEqualTo(GRANTED);
         }
     }
 
@@ -162,17 +162,17 @@ class VoterStateStoreTest {
     void who_speaks_for_a_folder_learns_that_another_waits() throws IOException {
         try (var home = VoterStateStore.open(folder, "w1");
                 var next = FileChannel.open(folder.resolve("next"), StandardOpenOption.WRITE)) {
-            assertThat(home.followed()).isFalse();
+            assertThat(home.hasSuccessor()).isFalse();
             next.lock();
-            assertThat(home.followed()).isTrue();
+            assertThat(home.hasSuccessor()).isTrue();
         }
     }
 
     @Test
     void of_a_group_that_is_gone_nothing_is_left() throws IOException {
         try (var home = VoterStateStore.open(folder, "w1")) {
-            home.keep(DB, GRANTED);
-            home.forget(DB);
+            home.persist(DB, GRANTED);
+            home.remove(DB);
             assertThat(home.groups()).isEmpty();
         }
         assertThat(folder.resolve("state").resolve(DB)).doesNotExist();
@@ -181,15 +181,15 @@ class VoterStateStoreTest {
     @Test
     void nothing_is_promised_that_is_not_on_the_disk() throws IOException {
         try (var home = VoterStateStore.open(folder, "w1")) {
-            home.keep(DB, GRANTED);
+            home.persist(DB, GRANTED);
             var state = folder.resolve("state");
             Files.move(state, dir.resolve("gone"));
 
-            assertThatThrownBy(() -> home.keep(DB, VoterState.NONE)).isInstanceOf(IOException.class);
-            assertThat(home.of(DB)).isEqualTo(GRANTED);
+            assertThatThrownBy(() -> home.persist(DB, VoterState.NONE)).isInstanceOf(IOException.class);
+            assertThat(home.get(DB)).isEqualTo(GRANTED);
 
             Files.createDirectory(state);
-            home.keep(DB, GRANTED);
+            home.persist(DB, GRANTED);
             assertThat(state.resolve(DB)).as("who knows what the write that failed has left").exists();
         }
     }
@@ -199,9 +199,9 @@ class VoterStateStoreTest {
         var home = VoterStateStore.open(folder, "w1");
         home.close();
 
-        assertThatThrownBy(() -> home.keep(DB, GRANTED)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> home.persist(DB, GRANTED)).isInstanceOf(IOException.class);
         try (var next = VoterStateStore.open(folder, "w1")) {
-            assertThat(next.of(DB)).isEqualTo(VoterState.NONE);
+            assertThat(next.get(DB)).isEqualTo(VoterState.NONE);
         }
     }
 

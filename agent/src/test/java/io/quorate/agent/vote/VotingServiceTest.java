@@ -46,12 +46,12 @@ class VotingServiceTest {
         var here = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var channel = DatagramChannel.open().bind(here);
                 var agent = new VotingService(VoterStateStore.open(dir, "w1"), now::get, here)) {
-            agent.told(new Assignment(GROUP, NAME, KEY, Map.of(ASKS, (InetSocketAddress) channel.getLocalAddress()), 1,
+            agent.assign(new Assignment(GROUP, NAME, KEY, Map.of(ASKS, (InetSocketAddress) channel.getLocalAddress()), 1,
                     Optional.empty(), false, 0, Map.of(), Set.of()));
 
             var stranger = ask(channel, agent, question(0));
             assertThat(yes(stranger)).as("it has never heard of the voter").isFalse();
-            var recorded = question(stranger.mark());
+            var recorded = question(stranger.nonce());
             assertThat(yes(ask(channel, agent, recorded))).isTrue();
 
             now.set(now.get().plusSeconds(10));
@@ -64,10 +64,10 @@ class VotingServiceTest {
         var here = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var channel = DatagramChannel.open().bind(here);
                 var agent = new VotingService(VoterStateStore.open(dir, "w1"), now::get, here)) {
-            agent.told(new Assignment(GROUP, NAME, KEY, Map.of(ASKS, (InetSocketAddress) channel.getLocalAddress()), 2,
+            agent.assign(new Assignment(GROUP, NAME, KEY, Map.of(ASKS, (InetSocketAddress) channel.getLocalAddress()), 2,
                     Optional.empty(), false, 0, Map.of(), Set.of()));
 
-            var mark = ask(channel, agent, question(0)).mark();
+            var mark = ask(channel, agent, question(0)).nonce();
             assertThat(yes(ask(channel, agent, question(mark)))).isFalse();
         }
     }
@@ -82,7 +82,7 @@ class VotingServiceTest {
             var all = List.of(runs, one, other);
             var owners = all.stream().collect(Collectors.toMap(VotingService::self, VotingService::address));
             for (var agent : all) {
-                agent.told(
+                agent.assign(
                         new Assignment(GROUP, NAME, KEY, owners, 1,
                                 Optional.of(new VotingConfig(1, List.copyOf(owners.keySet()),
                                         LeaseTiming.of(Duration.ofSeconds(8)))).filter(_ -> agent == runs),
@@ -90,10 +90,10 @@ class VotingServiceTest {
                                 Set.of()));
             }
 
-            runs.round();
+            runs.runRound();
 
-            Awaitility.await().until(() -> runs.holder(GROUP).orElseThrow().expiresAt().isPositive());
-            Awaitility.await().until(() -> one.vote(GROUP).isPresent() && other.vote(GROUP).isPresent());
+            Awaitility.await().until(() -> runs.leaseHolder(GROUP).orElseThrow().expiresAt().isPositive());
+            Awaitility.await().until(() -> one.votedFor(GROUP).isPresent() && other.votedFor(GROUP).isPresent());
         }
     }
 
@@ -101,25 +101,25 @@ class VotingServiceTest {
     void whose_vote_is_free_promises_it_to_nobody_when_it_is_told_to() throws IOException {
         var here = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var agent = new VotingService(VoterStateStore.open(dir, "w1"), now::get, here)) {
-            agent.told(new Assignment(GROUP, NAME, KEY, Map.of(), 1, Optional.empty(), false, 0, Map.of(), Set.of()));
-            agent.told(new Assignment(GROUP, NAME, KEY, Map.of(), 1, Optional.empty(), false, 1, Map.of(), Set.of()));
-            agent.seal();
+            agent.assign(new Assignment(GROUP, NAME, KEY, Map.of(), 1, Optional.empty(), false, 0, Map.of(), Set.of()));
+            agent.assign(new Assignment(GROUP, NAME, KEY, Map.of(), 1, Optional.empty(), false, 1, Map.of(), Set.of()));
+            agent.sealEpochs();
 
-            assertThat(agent.sealed(GROUP)).isEqualTo(1);
+            assertThat(agent.sealedEpoch(GROUP)).isEqualTo(1);
         }
     }
 
     private ByteBuffer question(long repeats) {
-        return format.write(new VotePacket(ASKS, 7, repeats,
-                List.of(new VoteMessage.Asks(GROUP, repeats, 1, Duration.ofSeconds(10), true)))).getFirst();
+        return format.encode(new VotePacket(ASKS, 7, repeats,
+                List.of(new VoteMessage.Request(GROUP, repeats, 1, Duration.ofSeconds(10), true)))).getFirst();
     }
 
     private VotePacket ask(DatagramChannel channel, VotingService agent, ByteBuffer question) throws IOException {
         channel.send(question.duplicate(), agent.address());
-        var answer = ByteBuffer.allocate(VotePacketCodec.MOST);
+        var answer = ByteBuffer.allocate(VotePacketCodec.MAX_DATAGRAM_BYTES);
         channel.receive(answer);
-        return format.read(answer.flip()).orElseThrow();
+        return format.decode(answer.flip()).orElseThrow();
     }
 
-    private static boolean yes(VotePacket answer) { return ((VoteMessage.Answers) answer.notes().getFirst()).yes(); }
+    private static boolean yes(VotePacket answer) { return ((VoteMessage.Response) answer.messages().getFirst()).granted(); }
 }

@@ -131,13 +131,13 @@ class OperatorClientTest {
             var owners = Map.of(runs.self(), runs.address(), votes.self(), votes.address());
             var duty = new Assignment(GROUP, "shop/db", "key", owners, 1, Optional.empty(), false, 0, Map.of(),
                     Set.of());
-            votes.told(duty);
-            runs.told(new Assignment(GROUP, "shop/db", "key", owners, 1, Optional.of(new VotingConfig(1,
+            votes.assign(duty);
+            runs.assign(new Assignment(GROUP, "shop/db", "key", owners, 1, Optional.of(new VotingConfig(1,
                     List.of(runs.self(), votes.self(), new Member("w3", 3)), LeaseTiming.of(Duration.ofSeconds(8)))),
                     false,
                     0, Map.of(), Set.of()));
-            runs.round();
-            Awaitility.await().until(() -> votes.vote(GROUP).isPresent());
+            runs.runRound();
+            Awaitility.await().until(() -> votes.votedFor(GROUP).isPresent());
             var pods = new PodSupervisor(votes, new PermitStore(dir.resolve("permits"), System.out::println),
                     new ReleasedPodStore(dir.resolve("released")), dir, "boot-1",
                     now::get);

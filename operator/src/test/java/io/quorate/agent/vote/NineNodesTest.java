@@ -87,7 +87,7 @@ class NineNodesTest {
             var duties = new AssignmentStore(disk.resolve("duties"));
             for (var duty : AgentSyncHandler.tell(operator, "n" + node, report(node), HERE, Duration.ZERO).assignments()) {
                 duties.put(duty);
-                agent.told(duty);
+                agent.assign(duty);
             }
         }
     }

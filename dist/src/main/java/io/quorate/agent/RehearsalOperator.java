@@ -19,14 +19,14 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /** Where an agent hears each second that there is nothing new. */
-final class RehearsedOperator implements AutoCloseable {
+final class RehearsalOperator implements AutoCloseable {
 
     private static final String PASSWORD = "rehearsal";
 
     private final HttpsServer server;
 
     /** @param identity the folder of the agent's token, and of the certificate by which it trusts this operator */
-    RehearsedOperator(Path identity) throws IOException, InterruptedException, GeneralSecurityException {
+    RehearsalOperator(Path identity) throws IOException, InterruptedException, GeneralSecurityException {
         var store = identity.resolve("operator.p12");
         keytool(store, "-genkeypair", "-keyalg", "EC", "-dname", "CN=operator");
         keytool(store, "-exportcert", "-rfc", "-file", identity.resolve("ca.crt").toString());
@@ -37,7 +37,7 @@ final class RehearsedOperator implements AutoCloseable {
         context.init(keys.getKeyManagers(), null, null);
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(context));
-        server.createContext("/agents", RehearsedOperator::answer);
+        server.createContext("/agents", RehearsalOperator::answer);
         server.start();
     }
 
