@@ -32,7 +32,14 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- Whether searches go far (-Pfull) or only as far as a build can wait for. -->
+    <!--
+      Which tests run, by the tags of io.quorate.sampling.Tags. Without a profile: a fixed set, the same on every commit and machine.
+    -->
+    <extended.tags>(extended &amp; !always) | root</extended.tags>
+    <included.tags>!(${extended.tags})</included.tags>
+    <!-- Makes sampling an error. -->
+    <quorate.fixed>true</quorate.fixed>
+    <!-- Turns sampling off, and widens the searches. -->
     <quorate.full>false</quorate.full>
     <!-- How far Java optimizes the tests while they run: in a few minutes more than this costs more than it gains. -->
     <compiled>1</compiled>
@@ -301,17 +308,40 @@
 
   <profiles>
     <profile>
-      <!-- Without what takes long: tests that search through much, and Error Prone. -->
+      <!-- For the edit-and-test loop: without searches and Error Prone. -->
       <id>quick</id>
       <properties>
         <checks>-XepDisableAllChecks</checks>
-        <excludedGroups>search</excludedGroups>
+        <included.tags>!(${extended.tags} | search)</included.tags>
       </properties>
     </profile>
     <profile>
-      <!-- All that is drawn by lot, and wider searches: hours instead of minutes. -->
+      <!-- Only the tests that mvn verify leaves out: real nodes, slow tests, and a sample of each long search. -->
+      <id>extended</id>
+      <properties>
+        <included.tags>${extended.tags}</included.tags>
+        <quorate.fixed>false</quorate.fixed>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A test that -Dtest names runs whatever its tags are. -->
+      <id>named</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <included.tags>any() | none()</included.tags>
+        <quorate.fixed>false</quorate.fixed>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Every test and every case, with wider searches: hours instead of minutes. -->
       <id>full</id>
       <properties>
+        <included.tags>any() | none()</included.tags>
+        <quorate.fixed>false</quorate.fixed>
         <quorate.full>true</quorate.full>
         <compiled>4</compiled>
       </properties>
@@ -344,6 +374,9 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-Xplugin:ErrorProne ${checks} -XepExcludedPaths:.*/generated-test-sources/.*</arg>
+              <!-- The compiler runs for seconds, too short for the optimizing JIT to pay off. -->
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:+UseParallelGC</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -364,7 +397,9 @@
           <configuration>
             <argLine>-XX:TieredStopAtLevel=${compiled} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
             <trimStackTrace>true</trimStackTrace>
+            <groups>${included.tags}</groups>
             <systemPropertyVariables>
+              <quorate.fixed>${quorate.fixed}</quorate.fixed>
               <quorate.full>${quorate.full}</quorate.full>
               <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/build/test-logging.properties</java.util.logging.config.file>
             </systemPropertyVariables>

@@ -13,6 +13,8 @@
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
+    <!-- How many clusters of real nodes run at once. -->
+    <real.clusters>3</real.clusters>
   </properties>
 
   <dependencies>
@@ -66,6 +68,29 @@
             <java.util.logging.config.file>${project.basedir}/src/test/resources/logging.properties</java.util.logging.config.file>
           </systemPropertyVariables>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludedGroups>root</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- In a run of their own: beside the tests above, agents would starve and lose their votes. -->
+            <id>real-nodes</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <excludedGroups>!root</excludedGroups>
+              <skip>${quorate.fixed}</skip>
+              <systemPropertyVariables>
+                <junit.jupiter.execution.parallel.config.fixed.parallelism>${real.clusters}</junit.jupiter.execution.parallel.config.fixed.parallelism>
+                <junit.jupiter.execution.parallel.config.fixed.max-pool-size>${real.clusters}</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

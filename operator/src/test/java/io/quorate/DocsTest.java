@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaPropsOrArray;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import io.quorate.draw.Checkout;
+import io.quorate.sampling.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +19,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the documentation points to is there. */
 class DocsTest {
@@ -48,9 +50,10 @@ class DocsTest {
         assertThat(broken).isEmpty();
     }
 
-    @Test
-    void each_source_file_that_the_architecture_names_exists() throws IOException {
-        assertThat(found(SOURCE, Files.readString(ROOT.resolve("docs/architecture.md")))).isNotEmpty()
+    @ParameterizedTest
+    @ValueSource(strings = {"docs/architecture.md", "docs/agent-design.md"})
+    void each_source_file_that_a_design_page_names_exists(String page) throws IOException {
+        assertThat(found(SOURCE, Files.readString(ROOT.resolve(page)))).isNotEmpty()
                 .allSatisfy(file -> assertThat(Checkout.source(file)).exists());
     }
 
@@ -90,7 +93,7 @@ class DocsTest {
     private static List<Path> pages() throws IOException {
         try (var docs = Files.list(ROOT.resolve("docs"))) {
             return Stream.concat(docs.filter(p -> p.toString().endsWith(".md")),
-                    Stream.of("README.md", "CONTRIBUTING.md", "KNOWN_ISSUES.md", "charts/quorate/README.md",
+                    Stream.of("README.md", "CONTRIBUTING.md", "KNOWN_ISSUES.md", "SECURITY.md", "charts/quorate/README.md",
                             "examples/README.md",
                             "core/src/test/resources/corpus/README.md").map(ROOT::resolve))
                     .toList();

@@ -13,7 +13,7 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.quorate.draw.Checkout;
+import io.quorate.sampling.Checkout;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

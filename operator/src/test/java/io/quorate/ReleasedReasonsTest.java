@@ -3,7 +3,7 @@ package io.quorate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.draw.Checkout;
+import io.quorate.sampling.Checkout;
 import io.quorate.fixture.ReleasedSamples;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,7 +3,7 @@ package io.quorate.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.fence.FencePlanner;
-import io.quorate.draw.Checkout;
+import io.quorate.sampling.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

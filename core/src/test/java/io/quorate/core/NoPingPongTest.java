@@ -13,17 +13,21 @@ import io.quorate.core.spec.QuorumPolicy;
 import io.quorate.core.spec.Resource;
 import io.quorate.core.spec.StartupPolicy;
 import io.quorate.core.state.Surroundings.Relocation;
-import io.quorate.draw.Draw;
+import io.quorate.sampling.Area;
+import io.quorate.sampling.Sampler;
+import io.quorate.sampling.Tags;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Groups that look at each other come to rest: none drives another one about, whatever each of them prefers. */
+@Tag(Tags.EXTENDED)
 class NoPingPongTest {
 
     private static final String A = "shop/a";
@@ -67,8 +71,8 @@ class NoPingPongTest {
 
     /** Each of them beside all. */
     static List<Policy> drawn() {
-        return new Draw<Policy>(NoPingPongTest.class, Policy::toString,
-                (_, file) -> file.startsWith("operator/src/main/java/io/quorate/core/"), 3).from(policies().toList());
+        return new Sampler<Policy>(NoPingPongTest.class, Policy::toString,
+                (_, file) -> Area.CORE.contains(file), 3).from(policies().toList());
     }
 
     @ParameterizedTest(allowZeroInvocations = true)

@@ -8,7 +8,9 @@ import io.quorate.core.SmallWorld.Means;
 import io.quorate.core.SmallWorld.Spot;
 import io.quorate.core.SmallWorld.Start;
 import io.quorate.core.spec.QuorumPolicy;
-import io.quorate.draw.Draw;
+import io.quorate.sampling.Area;
+import io.quorate.sampling.Sampler;
+import io.quorate.sampling.Tags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,12 +25,12 @@ import org.junit.jupiter.api.Test;
  * Small worlds: of each owner up, down, unknown or cordoned, with an instance or none, with evidence or none; with a
  * claim for nobody or any of them. In each the plan is checked, carried out and made anew until nothing is left to do.
  */
-@Tag("search")
+@Tag(Tags.EXTENDED)
 class SmallWorldsTest {
 
     private static final int ROUNDS = 30;
-    private static final Draw<Owners> DRAW = new Draw<>(SmallWorldsTest.class, Owners::toString,
-            (_, file) -> file.startsWith("operator/src/main/java/io/quorate/core/"), 500);
+    private static final Sampler<Owners> DRAW = new Sampler<>(SmallWorldsTest.class, Owners::toString,
+            (_, file) -> Area.CORE.contains(file), 500);
     private static final AtomicLong PLANS = new AtomicLong();
     private static final AtomicInteger LONGEST = new AtomicInteger();
 

@@ -3,12 +3,13 @@ package io.quorate.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.draw.Draw;
 import io.quorate.model.Tlc.Outcome;
+import io.quorate.sampling.Area;
+import io.quorate.sampling.Sampler;
+import io.quorate.sampling.Tags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,12 +25,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * visited. In a build only some of the questions are asked, and the other tests are skipped. {@code -Pfull} asks all, and
  * within wider bounds: there it goes as far as {@code -Dstates} says, nearest to the beginning first.
  */
-@Tag("search")
+@Tag(Tags.EXTENDED)
 class ModelTest {
 
     private static final boolean FULL = Boolean.getBoolean("quorate.full");
-    /** The model alone: what it searches through is not the code. */
-    private static final Pattern CONCERNS = Pattern.compile("^operator/src/test/(tla|java/io/quorate/model)/");
     /** They take minutes, and so come in their turn only. */
     private static final Set<String> LONG = Set.of("invariants_hold_for_two_groups_that_share_nodes()",
             "invariants_hold_for_one_group()");
@@ -47,8 +46,8 @@ class ModelTest {
         var questions = Stream.concat(Stream.of(ModelTest.class.getDeclaredMethods())
                 .filter(m -> m.isAnnotationPresent(Test.class)).map(m -> m.getName() + "()").sorted(),
                 Stream.of(Mutant.values()).map(Mutant::name)).toList();
-        drawn = new Draw<String>(ModelTest.class, q -> q,
-                (q, file) -> !LONG.contains(q) && CONCERNS.matcher(file).find(), 1)
+        drawn = new Sampler<String>(ModelTest.class, q -> q,
+                (q, file) -> !LONG.contains(q) && Area.MODELS.contains(file), 1)
                 .from(questions);
     }
 

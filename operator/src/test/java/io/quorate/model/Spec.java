@@ -1,6 +1,6 @@
 package io.quorate.model;
 
-import io.quorate.draw.Checkout;
+import io.quorate.sampling.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

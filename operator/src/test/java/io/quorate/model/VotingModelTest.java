@@ -3,13 +3,14 @@ package io.quorate.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.draw.Draw;
+import io.quorate.sampling.Area;
+import io.quorate.sampling.Sampler;
+import io.quorate.sampling.Tags;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -18,13 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** The votes by which nodes decide who runs a group, searched by a model checker. */
-@Tag("search")
+@Tag(Tags.EXTENDED)
 class VotingModelTest {
 
     private static final boolean FULL = Boolean.getBoolean("quorate.full");
-    private static final Pattern CONCERNS = Pattern
-            .compile(
-                    "^operator/src/(test/tla/(Voting|Offer)|test/java/io/quorate/model|main/java/io/quorate/core/licence)");
 
     /** What must hold. */
     static final List<String> HOLDS = List.of("three nodes", "four nodes", "another list of voters");
@@ -70,7 +68,7 @@ class VotingModelTest {
     @BeforeAll
     static void draw() {
         var questions = Stream.concat(HOLDS.stream(), VIOLATED.stream()).toList();
-        drawn = new Draw<String>(VotingModelTest.class, q -> q, (_, file) -> CONCERNS.matcher(file).find(), 3)
+        drawn = new Sampler<String>(VotingModelTest.class, q -> q, (_, file) -> Area.MODELS.contains(file) || Area.VOTING.contains(file), 3)
                 .from(questions);
     }
 

@@ -2,7 +2,7 @@ package io.quorate.mutants;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.quorate.draw.Checkout;
+import io.quorate.sampling.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

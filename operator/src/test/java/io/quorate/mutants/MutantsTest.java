@@ -2,7 +2,8 @@ package io.quorate.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.draw.Draw;
+import io.quorate.sampling.Sampler;
+import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * name. The table of who noticed what first is written to {@code target/mutants.txt}. A build takes out what concerns its
  * change, and some; {@code -Dmutant=WORDS} all rules with these words, and no others.
  */
-@Tag("search")
+@Tag(Tags.EXTENDED)
 class MutantsTest {
 
     /** What may notice, the quickest first. */
@@ -69,7 +70,7 @@ class MutantsTest {
     private static List<Mutant> taken() throws IOException {
         var words = System.getProperty("mutant");
         return words == null
-                ? new Draw<>(MutantsTest.class, Mutant::rule, Mutant::concerns, 80).from(Mutant.all())
+                ? new Sampler<>(MutantsTest.class, Mutant::rule, Mutant::concerns, 80).from(Mutant.all())
                 : Mutant.all().stream().filter(m -> Pattern.compile(words).matcher(m.rule()).find()).toList();
     }
 

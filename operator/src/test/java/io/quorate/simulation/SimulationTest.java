@@ -2,7 +2,7 @@ package io.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.draw.Change;
+import io.quorate.sampling.Change;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.quorate.core.state.Heartbeat;
-import io.quorate.draw.Change;
+import io.quorate.sampling.Change;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.state.Surroundings;
-import io.quorate.draw.Draw;
 import io.quorate.observe.heartbeat.WatchedClock;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -21,9 +20,8 @@ class CalendarWindowTest {
 
     private static final CalendarWindow NIGHTLY = berlin("30 2 * * *", "2h");
 
-    /** Of schedules that are drawn by lot. */
-    private static final List<Integer> SEEDS = new Draw<Integer>(CalendarWindowTest.class, seed -> "seed " + seed,
-            (_, file) -> file.endsWith("/CalendarWindow.java"), 5).from(IntStream.range(0, 40).boxed().toList());
+    /** Seeds of generated schedules. */
+    private static final List<Integer> SEEDS = IntStream.range(0, Boolean.getBoolean("quorate.full") ? 40 : 5).boxed().toList();
 
     private static CalendarWindow berlin(String schedule, String duration) {
         return CalendarWindow.of(schedule, "Europe/Berlin", duration);

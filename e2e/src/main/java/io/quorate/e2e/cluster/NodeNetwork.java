@@ -34,7 +34,7 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     /** {@link Unmet} when this machine lets nobody make a bridge. */
-    static void tryOut() {
+    static synchronized void tryOut() {
         var name = PREFIX + "-" + Long.toHexString(ProcessHandle.current().pid());
         try {
             ip("link", "add", name, "type", "bridge");
@@ -44,19 +44,28 @@ public final class NodeNetwork implements AutoCloseable {
         }
     }
 
-    public static NodeNetwork make(NodePrograms programs) {
+    /** One JVM may have several networks at once. */
+    public static synchronized NodeNetwork make(NodePrograms programs) {
         clearLeftOvers(programs);
         // For tests of network devices (RFC 2544): on no network that anybody uses.
         var taken = ip("-o", "addr");
         var number = IntStream.range(0, 256).mapToObj(Integer::toString)
                 .filter(i -> !taken.contains("198.18." + i + ".")).findFirst()
                 .orElseThrow(() -> new Unmet("198.18.0.0/16 is taken on this machine"));
-        var network = new NodeNetwork(programs, PREFIX + Long.toHexString(ProcessHandle.current().pid()), number);
+        var network = new NodeNetwork(programs, unusedBridgeName(), number);
         ip("link", "add", network.bridge, "address", "02:51:52:54:00:fe", "type", "bridge");
         ip("addr", "add", network.address() + "/24", "dev", network.bridge);
         ip("addr", "add", network.service() + "/24", "dev", network.bridge);
         ip("link", "set", network.bridge, "up");
         return network;
+    }
+
+    /** The prefix, this JVM's process id in hex, and a letter that is not a hex digit. */
+    private static String unusedBridgeName() {
+        return IntStream.rangeClosed('g', 'z')
+                .mapToObj(letter -> PREFIX + Long.toHexString(ProcessHandle.current().pid()) + (char) letter)
+                .filter(name -> !Files.exists(LINKS.resolve(name))).findFirst()
+                .orElseThrow(() -> new Unmet("this process already has 20 networks of real nodes: close one"));
     }
 
     /** Where nodes find the control plane, and pods: it is the first of {@link #services}. */
@@ -110,7 +119,7 @@ public final class NodeNetwork implements AutoCloseable {
 
     private static void clearLeftOvers(NodePrograms programs) {
         try (var links = Files.list(LINKS)) {
-            links.map(link -> link.getFileName().toString()).filter(name -> name.matches(PREFIX + "[0-9a-f]+"))
+            links.map(link -> link.getFileName().toString()).filter(name -> name.matches(PREFIX + "[0-9a-f]+[g-z]"))
                     .filter(NodeNetwork::left).toList().forEach(bridge -> clear(programs, bridge));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -119,7 +128,7 @@ public final class NodeNetwork implements AutoCloseable {
 
     /** Whether the JVM whose bridge it is has ended; another program may have its process id by now. */
     private static boolean left(String bridge) {
-        var owner = ProcessHandle.of(Long.parseLong(bridge.substring(PREFIX.length()), 16));
+        var owner = ProcessHandle.of(Long.parseLong(bridge.substring(PREFIX.length(), bridge.length() - 1), 16));
         return owner.flatMap(process -> process.info().command()).filter(command -> command.endsWith("java")).isEmpty();
     }
 
@@ -130,5 +139,9 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     @Override
-    public void close() { clear(programs, bridge); }
+    public void close() {
+        synchronized (NodeNetwork.class) {
+            clear(programs, bridge);
+        }
+    }
 }

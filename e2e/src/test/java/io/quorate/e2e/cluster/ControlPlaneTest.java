@@ -9,11 +9,12 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.quorate.e2e.binaries.Binaries;
-import io.quorate.e2e.fixture.DrawnTests;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.kwok.KwokNode;
 import io.quorate.e2e.process.ChildProcess;
 import io.quorate.e2e.process.CommandFailed;
 import io.quorate.e2e.process.Ports;
+import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the tests' control plane and nodes promise; every other test relies on it. */
-@DrawnTests(concernedBy = "e2e/(controlplane|src/main)/.*", limit = 2)
+@Sampled(affectedBy = Area.HARNESS, limit = 2)
 class ControlPlaneTest {
     private static final String NAMESPACE = "default";
     private static final Duration SOON = Duration.ofSeconds(60);

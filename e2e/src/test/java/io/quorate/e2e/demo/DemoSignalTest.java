@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.e2e.binaries.Binaries;
-import io.quorate.e2e.fixture.DrawnTests;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.process.ChildProcessTest;
+import io.quorate.sampling.Area;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ctrl-C in the middle of the demo. */
-@DrawnTests(concernedBy = "e2e/(demo|src/main/.*/(Demo|ChildProcess|ControlPlane)\\.java)", limit = 1)
+@Sampled(affectedBy = Area.HARNESS, limit = 1)
 class DemoSignalTest {
     @TempDir
     Path dir;

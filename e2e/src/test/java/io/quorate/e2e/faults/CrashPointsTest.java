@@ -46,7 +46,6 @@ import io.fabric8.kubernetes.api.model.Taint;
 import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.Relocation;
-import io.quorate.draw.Draw;
 import io.quorate.e2e.fencing.FencingTest;
 import io.quorate.e2e.fencing.RemediationTest;
 import io.quorate.e2e.fixture.Fault;
@@ -59,6 +58,9 @@ import io.quorate.e2e.fixture.Wire;
 import io.quorate.e2e.fixture.WriteSite;
 import io.quorate.e2e.group.GroupLifeTest;
 import io.quorate.e2e.group.WorkloadsTest;
+import io.quorate.sampling.Area;
+import io.quorate.sampling.Sampler;
+import io.quorate.sampling.Tags;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -70,6 +72,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -311,7 +314,7 @@ class CrashPointsTest {
     private record Crash(Course course, Fault fault, List<WriteSite> sites) {
 
         boolean concerns(String file) {
-            return file.startsWith("e2e/src/test/") && file.contains("/CrashPointsTest.") || sites.stream()
+            return Area.CRASH_POINTS.contains(file) || sites.stream()
                     .anyMatch(s -> s.madeBy(file));
         }
 
@@ -326,7 +329,7 @@ class CrashPointsTest {
     static List<Crash> crashes() {
         var all = Stream.of(Course.values()).flatMap(CrashPointsTest::of).toList();
         return System.getProperty("case") == null
-                ? new Draw<>(CrashPointsTest.class, Crash::toString, Crash::concerns, MOST).from(all)
+                ? new Sampler<>(CrashPointsTest.class, Crash::toString, Crash::concerns, MOST).from(all)
                 : all;
     }
 
@@ -357,6 +360,7 @@ class CrashPointsTest {
 
     @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
     @MethodSource("crashes")
+    @Tag(Tags.EXTENDED)
     void a_group_gets_where_it_should(Crash crash, Scene scene) throws Exception {
         var course = crash.course();
         try (var observer = new Observer(scene.plane(), scene.namespace());

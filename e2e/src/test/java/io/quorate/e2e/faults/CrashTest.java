@@ -8,10 +8,11 @@ import io.quorate.e2e.cluster.OperatorProcess;
 import io.quorate.e2e.fencing.FencingTest;
 import io.quorate.e2e.fixture.Breakpoints;
 import io.quorate.e2e.fixture.Cluster;
-import io.quorate.e2e.fixture.DrawnTests;
 import io.quorate.e2e.fixture.HeldOperator;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Clock;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** The operator ends between two of its writes; the next one goes on from what is there. */
 @OnCluster
-@DrawnTests(concernedBy = DrawnTests.OPERATOR, limit = 2)
+@Sampled(affectedBy = Area.OPERATOR, limit = 2)
 public class CrashTest {
     public static final String ELECTION = """
             apiVersion: rbac.authorization.k8s.io/v1

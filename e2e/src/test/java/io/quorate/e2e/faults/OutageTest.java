@@ -9,24 +9,22 @@ import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.OperatorProcess;
 import io.quorate.e2e.fencing.NodeLossTest;
 import io.quorate.e2e.fixture.Cluster;
-import io.quorate.e2e.fixture.DrawnTests;
 import io.quorate.e2e.fixture.OnOwnCluster;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.fixture.TestOperator;
-import java.nio.file.Path;
+import io.quorate.sampling.Area;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The API server is away, or etcd behind it. */
 @OnOwnCluster
-@DrawnTests(concernedBy = DrawnTests.SURROUNDINGS, limit = 1)
+@Sampled(affectedBy = {Area.CONTROL_LOOP, Area.API_ACCESS}, limit = 1)
 class OutageTest {
 
     /** Ten minutes where there is time. */

@@ -8,10 +8,11 @@ import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.Installation;
 import io.quorate.e2e.fencing.NodeLossTest;
 import io.quorate.e2e.fixture.Cluster;
-import io.quorate.e2e.fixture.DrawnTests;
 import io.quorate.e2e.fixture.OnOwnCluster;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.kwok.KwokNode;
+import io.quorate.sampling.Area;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** What concerns the whole cluster: a policy is missing, groups are of a later version, most nodes are silent. */
 @OnOwnCluster
-@DrawnTests(concernedBy = DrawnTests.SURROUNDINGS, limit = 1)
+@Sampled(affectedBy = {Area.CONTROL_LOOP, Area.API_ACCESS}, limit = 1)
 class WholeClusterTest {
 
     private ControlPlane plane;

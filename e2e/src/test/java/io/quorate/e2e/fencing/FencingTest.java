@@ -10,12 +10,13 @@ import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.config.Settings;
 import io.quorate.e2e.cluster.AuditLog;
 import io.quorate.e2e.cluster.Nodes;
-import io.quorate.e2e.fixture.DrawnTests;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.fixture.TestOperator;
 import io.quorate.e2e.kwok.KwokNode;
 import io.quorate.observe.node.Fences;
+import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes are lost, and something real switches them off; or a person says that they are. */
 @OnCluster
-@DrawnTests(concernedBy = DrawnTests.OPERATOR, limit = 2)
+@Sampled(affectedBy = Area.OPERATOR, limit = 2)
 public class FencingTest {
 
     /** What the chart allows the operator in its own namespace, which is the scene's here. */

@@ -10,11 +10,12 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.OwnerStatus.Vote;
 import io.quorate.e2e.fixture.Breakpoints;
-import io.quorate.e2e.fixture.DrawnTests;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.fixture.TestOperator;
 import io.quorate.e2e.kwok.KwokNode;
+import io.quorate.sampling.Area;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ways in which a node is lost and comes back, and what people do about it meanwhile. */
 @OnCluster
-@DrawnTests(concernedBy = DrawnTests.OPERATOR, limit = 3)
+@Sampled(affectedBy = Area.OPERATOR, limit = 3)
 public class NodeLossTest {
 
     /** Somebody can switch the first node off: what is on it is deleted once it is lost. */

@@ -7,10 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.e2e.fixture.ApiVersion;
 import io.quorate.e2e.fixture.Cluster;
-import io.quorate.e2e.fixture.DrawnTests;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.fixture.TestOperator;
+import io.quorate.sampling.Area;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** How a workload comes under a group, and leaves it. */
 @OnCluster
-@DrawnTests(concernedBy = DrawnTests.OPERATOR, limit = 3)
+@Sampled(affectedBy = Area.OPERATOR, limit = 3)
 public class GroupLifeTest {
 
     /** On node 2, under no group. */

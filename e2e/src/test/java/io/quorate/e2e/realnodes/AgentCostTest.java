@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.cluster.Groups;
 import io.quorate.e2e.fixture.Cluster;
-import io.quorate.e2e.fixture.DrawnTests;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.realnode.RealNode;
+import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,12 +22,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** What agents cost while ten groups run on a node, and nothing happens. */
-@Isolated
 @OnRealNodes
-@DrawnTests(concernedBy = "agent/src/main/.*|operator/src/main/java/io/quorate/agents/.*", limit = 1)
+@Sampled(affectedBy = Area.AGENT, limit = 1)
 class AgentCostTest {
 
     private static final int GROUPS = 10;

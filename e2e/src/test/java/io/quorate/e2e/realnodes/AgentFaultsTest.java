@@ -3,11 +3,14 @@ package io.quorate.e2e.realnodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.fixture.Cluster;
-import io.quorate.e2e.fixture.DrawnTests;
+import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.realnode.AgentClusters;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.Story;
 import io.quorate.e2e.realnode.RealNode;
+import io.quorate.sampling.Area;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,14 +22,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Whatever fails beside a node: its group runs on, or elsewhere, and never twice. Nothing can fence here. */
-@Isolated
+@Execution(ExecutionMode.CONCURRENT)
 @OnRealNodes
-@DrawnTests(concernedBy = "agent/src/main/.*|operator/src/main/java/io/quorate/(agents|core/licence)/.*", limit = 1)
+@Sampled(affectedBy = Area.AGENT, limit = Sampled.ALL)
 class AgentFaultsTest {
 
     private static final String AGENT = "io.quorate.agent.Main";
@@ -40,7 +44,8 @@ class AgentFaultsTest {
             ? Duration.ofMinutes(10)
             : Duration.ofMinutes(1);
 
-    private static NodesWithAgents nodes;
+    private static AgentClusters clusters;
+    private NodesWithAgents nodes;
     private Story story;
 
     /** What fails on the active node, while it reaches the others. */
@@ -76,25 +81,34 @@ class AgentFaultsTest {
     }
 
     @BeforeAll
-    static void boot() { nodes = new NodesWithAgents(dir, "faults"); }
+    static void boot() { clusters = new AgentClusters(dir, "faults"); }
 
     @AfterAll
     static void end() {
-        if (nodes != null) {
-            nodes.close();
-        }
+        clusters.close();
     }
 
     @BeforeEach
-    void begin() { story = nodes.next(); }
+    void begin() throws IOException {
+        nodes = clusters.acquire();
+        story = nodes.next();
+    }
 
-    /** A kubelet starts a container that has ended several times later each time: the next story has a pod of its own. */
+    /** Recreates the agent's pod, because the kubelet's restart back-off would carry over into the next test. */
     @AfterEach
     void close() {
-        story.close();
-        nodes.cluster.plane().kubectl("-n", Cluster.INSTALLED, "delete", "pod", "-l",
-                "app.kubernetes.io/component=agent",
-                "--field-selector", "spec.nodeName=" + story.node(1).name());
+        if (nodes == null) {
+            return;
+        }
+        try {
+            story.close();
+            nodes.cluster.plane().kubectl("-n", Cluster.INSTALLED, "delete", "pod", "-l",
+                    "app.kubernetes.io/component=agent", "--field-selector", "spec.nodeName=" + story.node(1).name());
+        } catch (AssertionError | RuntimeException e) {
+            nodes.close();
+            throw e;
+        }
+        clusters.release(nodes);
     }
 
     @ParameterizedTest

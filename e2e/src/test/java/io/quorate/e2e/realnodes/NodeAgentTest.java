@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.e2e.fixture.Cluster;
-import io.quorate.e2e.fixture.DrawnTests;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.Story;
 import io.quorate.e2e.process.CommandFailed;
 import io.quorate.e2e.realnode.Writes;
+import io.quorate.sampling.Area;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,15 +21,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The chart's agents on real nodes: a group starts and runs only while most of its owners vouch for it. */
-@Isolated
 @OnRealNodes
-@DrawnTests(concernedBy = "agent/src/main/.*|operator/src/main/java/io/quorate/(agents|serving|core/licence)/.*"
-        + "|charts/quorate/templates/agent.yaml", limit = 1)
+@Sampled(affectedBy = {Area.AGENT, Area.TLS}, limit = 1)
 class NodeAgentTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -6,12 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.demo.ThreeRealNodes;
 import io.quorate.e2e.fixture.Cluster;
-import io.quorate.e2e.fixture.DrawnTests;
 import io.quorate.e2e.fixture.Line;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.RealCluster;
 import io.quorate.e2e.fixture.realnode.Story;
 import io.quorate.e2e.realnode.OperatorImage;
+import io.quorate.sampling.Area;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,15 +25,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** As users run it: by Helm, with the chart's defaults, on nodes that really run containers. */
-@Isolated
 @OnRealNodes
-@DrawnTests(concernedBy = "charts/quorate/templates/(deployment|_helpers).*|dist/.*|Dockerfile|e2e/.*/Operator(Image|Pod).*"
-        + "|operator/src/main/java/io/quorate/(Main|Settings|Connection)\\.java", limit = 1)
+@Sampled(affectedBy = Area.IMAGE, limit = 1)
 class OperatorPodTest {
 
     @Test

@@ -2,11 +2,12 @@ package io.quorate.e2e.realnodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.e2e.fixture.DrawnTests;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.RealCluster;
 import io.quorate.e2e.fixture.realnode.Story;
 import io.quorate.e2e.realnode.Writes;
+import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,13 +19,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Faults of real kubelets, of containerd, of machines and of the network between them; processes really run. */
-@Isolated
 @OnRealNodes
-@DrawnTests(concernedBy = "e2e/realnodes/.*|e2e/src/.*/(Real|Node|Story|Writes|Machine).*\\.java"
-        + "|operator/src/main/java/io/quorate/(core/proof|core/state|observe)/.*", limit = 2)
+@Sampled(affectedBy = {Area.REAL_NODES, Area.STOP_EVIDENCE}, limit = 2)
 class RealNodesTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -2,20 +2,18 @@ package io.quorate.e2e.realnodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.e2e.fixture.DrawnTests;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
+import io.quorate.sampling.Area;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** The API server says what was true some time ago, and kubelets go by it. The nodes know better. */
-@Isolated
 @OnRealNodes
-@DrawnTests(concernedBy = "agent/src/main/.*|operator/src/main/java/io/quorate/(agents|core/licence|record)/.*"
-        + "|operator/src/main/java/io/quorate/core/rules/Rebuild.java", limit = 1)
+@Sampled(affectedBy = {Area.AGENT, Area.RECORDS}, limit = 1)
 class RestoredBackupTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

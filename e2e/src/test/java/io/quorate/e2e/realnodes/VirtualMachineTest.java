@@ -3,7 +3,7 @@ package io.quorate.e2e.realnodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import io.quorate.e2e.fixture.DrawnTests;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.Story;
@@ -11,6 +11,7 @@ import io.quorate.e2e.process.Unmet;
 import io.quorate.e2e.realnode.VirtualMachine;
 import io.quorate.e2e.realnode.VirtualNode;
 import io.quorate.e2e.realnode.Writes;
+import io.quorate.sampling.Area;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -23,8 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** An agent on a machine as most users have it, with control groups of version 2; its clock is an hour ahead, and runs 1 % slow. */
 @Isolated
 @OnRealNodes
-@DrawnTests(concernedBy = "agent/src/main/.*/(Brake|ControlGroup|Guard|Machine|Pods)\\.java|e2e/.*/Virtual.*"
-        + "|e2e/realnodes/machine/.*", limit = 1)
+@Sampled(affectedBy = {Area.FREEZER, Area.VIRTUAL_MACHINE}, limit = 1)
 class VirtualMachineTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -2,18 +2,20 @@ package io.quorate.e2e.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.draw.Draw;
 import io.quorate.e2e.binaries.Binaries;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.sampling.Area;
+import io.quorate.sampling.Sampler;
+import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,20 +24,18 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Everything at random, for a minute; {@code -Dsoak.minutes=60 -Dsoak.seed=7} for an hour, otherwise. At no time two
  * instances of a group run, and in the end all groups do. The report is in {@code target/soak-SEED.txt}.
  */
+@Tag(Tags.EXTENDED)
 class SoakTest {
 
     private static final Duration LASTS = Duration.ofMinutes(Integer.getInteger("soak.minutes", 1));
     /** By default a minute in which nodes are away for long enough to be left by their groups. */
     private static final long SEED = Long.getLong("soak.seed", 12223);
-    /** What is decided, corpus and simulation play; not what the operator hears, and when. */
-    private static final Pattern CONCERNS = Pattern
-            .compile("e2e/src/test/.*/(Soak\\w*|Line|Wire)\\.java|operator/src/main/java/io/quorate/\\w+\\.java");
 
     /** What is asked for; else a build plays it when the soak itself, or what watches and connects, has changed, or it is due. */
     static List<Long> seeds() {
         var all = List.of(SEED);
         return System.getProperty("soak.minutes", System.getProperty("soak.seed")) == null
-                ? new Draw<Long>(SoakTest.class, s -> "seed " + s, (s, file) -> CONCERNS.matcher(file).matches(), 1)
+                ? new Sampler<Long>(SoakTest.class, s -> "seed " + s, (s, file) -> Area.SOAK.contains(file) || Area.CONTROL_LOOP.contains(file), 1)
                         .from(all)
                 : all;
     }

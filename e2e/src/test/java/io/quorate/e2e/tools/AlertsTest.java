@@ -13,6 +13,7 @@ import io.quorate.e2e.fixture.Line;
 import io.quorate.e2e.fixture.Metrics;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Prometheus;
+import io.quorate.e2e.fixture.PrometheusPrebuild;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.process.Ports;
 import java.io.IOException;
@@ -24,12 +25,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The chart's alerts and dashboard, as Prometheus takes them. */
 @OnCluster
-public class AlertsTest {
+@Tag(PrometheusPrebuild.TAG)
+class AlertsTest {
 
     private static final Path CHART = Path.of("../charts/quorate/monitoring");
     private static final Path RULES = CHART.resolve("rules.yaml");

@@ -1,4 +1,4 @@
-package io.quorate.draw;
+package io.quorate.sampling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class DrawTest {
+class SamplerTest {
 
     private static final List<String> CASES = IntStream.range(0, 400).mapToObj(i -> "rule " + i).toList();
-    private static final Draw<String> DRAW = new Draw<>(DrawTest.class, c -> c, (c, file) -> file.startsWith(c + "/"),
+    private static final Sampler<String> DRAW = new Sampler<>(SamplerTest.class, c -> c, (c, file) -> file.startsWith(c + "/"),
             30);
 
     private static Change change(long number, String... files) {
@@ -23,7 +23,7 @@ class DrawTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 10})
     void all_cases_come_within_nineteen_builds_though_not_each_commit_is_built(int stride) {
-        var played = LongStream.range(0, Draw.PARTS).mapToObj(i -> change(339 + i * stride))
+        var played = LongStream.range(0, Sampler.PARTS).mapToObj(i -> change(339 + i * stride))
                 .flatMap(c -> DRAW.from(CASES, c).cases().stream()).toList();
         assertThat(played).containsExactlyInAnyOrderElementsOf(CASES);
     }
@@ -36,7 +36,7 @@ class DrawTest {
 
     @Test
     void what_concerns_a_changed_file_is_played_in_every_build() {
-        assertThat(LongStream.range(0, Draw.PARTS).mapToObj(i -> change(i, "rule 17/a", "rule 4/b", "other")))
+        assertThat(LongStream.range(0, Sampler.PARTS).mapToObj(i -> change(i, "rule 17/a", "rule 4/b", "other")))
                 .allSatisfy(c -> assertThat(DRAW.from(CASES, c).cases()).contains("rule 17", "rule 4"));
     }
 
@@ -46,14 +46,14 @@ class DrawTest {
         var due = DRAW.from(CASES, change(339)).cases();
         var drawn = DRAW.from(CASES, change(339, everything));
         assertThat(drawn.cases()).containsAll(due).hasSize(30).doesNotHaveDuplicates();
-        assertThat(drawn.line()).contains((30 - due.size()) + " of " + (CASES.size() - due.size()) + " that concern");
+        assertThat(drawn.line()).contains((30 - due.size()) + " of " + (CASES.size() - due.size()) + " affected");
     }
 
     @Test
     void the_line_says_how_many_and_how_to_play_the_same_again() {
         assertThat(DRAW.from(List.of("a", "b", "c"), change(0, "a/b")).line()).isEqualTo(
-                "DrawTest plays 1 of 3 cases: 0 drawn for c0ffee, and 1 that concern what has changed since decade."
-                        + " The same again: mvn -pl operator -am verify -Dsurefire.failIfNoSpecifiedTests=false"
-                        + " -Dtest=DrawTest -Dquorate.commit=c0ffee -Dquorate.base=decade");
+                "SamplerTest runs 1 of 3 cases: 0 due at c0ffee, and 1 affected by the changes since decade."
+                        + " To repeat this: mvn -pl core -am verify -Dsurefire.failIfNoSpecifiedTests=false"
+                        + " -Dtest=SamplerTest -Dquorate.commit=c0ffee -Dquorate.base=decade");
     }
 }

@@ -1,4 +1,4 @@
-package io.quorate.draw;
+package io.quorate.sampling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.quorate.draw;
+package io.quorate.sampling;
 
 import java.nio.file.Path;
 import java.util.HashSet;
