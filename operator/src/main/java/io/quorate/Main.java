@@ -56,13 +56,13 @@ public final class Main {
                         clock));
         // Each operator begins with a book of its own, and believes nothing that an earlier one did.
         var watch = new LeadershipLoop(() -> new QuorateOperator(client, settings, clock,
-                agents.map(a -> new AgentRegistry(AgentServer.keys(api),
+                agents.map(a -> new AgentRegistry(AgentServer.groupKeys(api),
                         Optional.of(LeaseTiming.of(a.hold())).filter(_ -> !a.leaving())))));
         var tokens = new AgentTokens(api, settings.namespace(), clock);
         var desk = agents.map(a -> AgentServer.open(a.port(), a.host(),
-                new AgentSyncHandler(() -> watch.operator().flatMap(QuorateOperator::agents), tokens::node),
+                new AgentSyncHandler(() -> watch.operator().flatMap(QuorateOperator::agents), tokens::authenticate),
                 settings.namespace(), api, api, clock));
-        var probes = new Probes(port, watch, () -> webhook.map(TlsServer::trusted).orElse(true),
+        var probes = new Probes(port, watch, () -> webhook.map(TlsServer::hasCertificate).orElse(true),
                 new MetricsPage(watch)::text);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             probes.close();

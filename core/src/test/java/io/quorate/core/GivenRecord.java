@@ -53,7 +53,7 @@ final class GivenRecord {
                 Given.texts(r.path("failures")).stream().map(GivenRecord::failures).toList(),
                 Given.texts(r.path("avoided")).stream().map(GivenRecord::avoidance).toList(),
                 Given.texts(r.path("history")).stream().map(GivenRecord::decided).toList(),
-                Optional.ofNullable(r.get("votes")).map(v -> GivenVotes.mandate(v, epoch, owners)),
+                Optional.ofNullable(r.get("votes")).map(v -> GivenVotes.votingRecord(v, epoch, owners)),
                 r.path("finished").propertyStream()
                         .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().asText()))),
                 r.path("kept").asBoolean(true));

@@ -30,7 +30,7 @@ final class GivenSurroundings {
                 others(root.path("groups"), Given.texts(root.path("group").path("nodes"))),
                 Given.texts(root.path("rivals")).stream().map(GivenSurroundings::rival).toList(),
                 Given.texts(root.path("relocations")).stream().map(GivenSurroundings::relocation).toList(),
-                GivenVotes.testimony(Given.texts(root.path("agents")), root.path("record").path("epoch").asLong(),
+                GivenVotes.observations(Given.texts(root.path("agents")), root.path("record").path("epoch").asLong(),
                         Given.texts(root.path("group").path("nodes"))),
                 Set.copyOf(Given.texts(root.path("shared"))),
                 Optional.ofNullable(root.get("wrong")).map(JsonNode::asText),

@@ -22,13 +22,13 @@ final class GatePatch {
         var patch = JsonNodeFactory.instance.arrayNode();
         var spec = pod.spec();
         if (spec.nodeName().isEmpty()) {
-            gate(spec.schedulingGates(), patch);
-            tolerate(spec.tolerations(), patch);
+            addGate(spec.schedulingGates(), patch);
+            addTolerations(spec.tolerations(), patch);
         }
         return patch;
     }
 
-    private static void gate(List<NewPod.Named> gates, ArrayNode patch) {
+    private static void addGate(List<NewPod.Named> gates, ArrayNode patch) {
         if (gates.isEmpty()) {
             add(patch, GATES).putArray("value").addObject().put("name", Names.GATE);
         } else if (gates.stream().noneMatch(g -> g.name().equals(Names.GATE))) {
@@ -37,7 +37,7 @@ final class GatePatch {
     }
 
     /** The first toleration that matches a taint decides: ours go first, and the 300s ones that pods get by default go. */
-    private static void tolerate(List<NewPod.Toleration> tolerations, ArrayNode patch) {
+    private static void addTolerations(List<NewPod.Toleration> tolerations, ArrayNode patch) {
         if (tolerations.isEmpty()) {
             add(patch, TOLERATIONS).putArray("value");
         }

@@ -26,9 +26,9 @@ import java.util.function.BooleanSupplier;
 public final class GateWebhook {
 
     /** The chart's name of its configuration. */
-    private static final String NAME = "quorate-gate";
+    private static final String CONFIGURATION_NAME = "quorate-gate";
     /** As long are pods refused after somebody took away what API servers trust. */
-    private static final Duration PAUSE = Duration.ofSeconds(10);
+    private static final Duration CA_CHECK_INTERVAL = Duration.ofSeconds(10);
 
     private GateWebhook() {}
 
@@ -40,17 +40,17 @@ public final class GateWebhook {
     public static TlsServer open(int port, BooleanSupplier votes, AdmissionApi api, SecretApi secrets,
             Clock clock) {
         return new TlsServer(
-                new TlsServer.Door("QUORATE_WEBHOOK_PORT", port, "/gate", e -> answer(e, votes), PAUSE),
-                () -> apiServers(api), secrets, clock);
+                new TlsServer.Endpoint("QUORATE_WEBHOOK_PORT", port, "/gate", e -> handle(e, votes), CA_CHECK_INTERVAL),
+                () -> caBundle(api), secrets, clock);
     }
 
-    static CaBundleTarget.Known apiServers(AdmissionApi api) {
-        var webhook = api.webhook(NAME).orElseThrow(() -> new IllegalStateException(
-                "MutatingWebhookConfiguration " + NAME + " is missing: install the chart again"));
+    static CaBundleTarget.CaBundle caBundle(AdmissionApi api) {
+        var webhook = api.webhook(CONFIGURATION_NAME).orElseThrow(() -> new IllegalStateException(
+                "MutatingWebhookConfiguration " + CONFIGURATION_NAME + " is missing: install the chart again"));
         var client = webhook.getWebhooks().getFirst().getClientConfig();
         var trusted = Optional.ofNullable(client.getCaBundle()).map(b -> Base64.getDecoder().decode(b))
                 .map(b -> new String(b, StandardCharsets.US_ASCII)).orElse("");
-        return new CaBundleTarget.Known(host(client), trusted, certificates -> api
+        return new CaBundleTarget.CaBundle(host(client), trusted, certificates -> api
                 .update(new MutatingWebhookConfigurationBuilder(webhook).editFirstWebhook().editClientConfig()
                         .withCaBundle(Base64.getEncoder()
                                 .encodeToString(certificates.getBytes(StandardCharsets.US_ASCII)))
@@ -64,11 +64,11 @@ public final class GateWebhook {
                 : URI.create(client.getUrl()).getHost().replaceAll("[\\[\\]]", "");
     }
 
-    private static void answer(HttpExchange exchange, BooleanSupplier votes) throws IOException {
+    private static void handle(HttpExchange exchange, BooleanSupplier votes) throws IOException {
         try (exchange) {
             try {
                 send(exchange, HttpURLConnection.HTTP_OK, "application/json",
-                        Review.read(exchange.getRequestBody()).answer(votes.getAsBoolean()));
+                        Review.read(exchange.getRequestBody()).respond(votes.getAsBoolean()));
             } catch (JsonProcessingException e) {
                 // Who has not said all that there is to say does not listen yet.
                 exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());

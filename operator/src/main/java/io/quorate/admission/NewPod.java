@@ -15,10 +15,10 @@ record NewPod(Spec spec) {
 
         Spec {
             nodeName = Objects.requireNonNullElse(nodeName, "");
-            schedulingGates = orNone(schedulingGates);
-            tolerations = orNone(tolerations);
-            volumes = orNone(volumes);
-            containers = orNone(containers);
+            schedulingGates = orEmpty(schedulingGates);
+            tolerations = orEmpty(tolerations);
+            volumes = orEmpty(volumes);
+            containers = orEmpty(containers);
             runtimeClassName = Objects.requireNonNullElse(runtimeClassName, "");
             os = Objects.requireNonNullElse(os, new Named("linux"));
         }
@@ -35,7 +35,7 @@ record NewPod(Spec spec) {
     record Container(List<Named> volumeMounts) {
 
         Container {
-            volumeMounts = orNone(volumeMounts);
+            volumeMounts = orEmpty(volumeMounts);
         }
     }
 
@@ -47,5 +47,5 @@ record NewPod(Spec spec) {
         }
     }
 
-    private static <T> List<T> orNone(List<T> list) { return list == null ? List.of() : List.copyOf(list); }
+    private static <T> List<T> orEmpty(List<T> list) { return list == null ? List.of() : List.copyOf(list); }
 }

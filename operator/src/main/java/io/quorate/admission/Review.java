@@ -43,7 +43,7 @@ record Review(Request request) {
      *
      * @param votes whether its node's agent is to be asked, too
      */
-    byte[] answer(boolean votes) throws IOException {
+    byte[] respond(boolean votes) throws IOException {
         var patch = GatePatch.of(request.object());
         if (votes) {
             VotesPatch.addTo(patch, request.object().spec());

@@ -19,7 +19,7 @@ final class VotesPatch {
         if (!spec.nodeName().isEmpty() || !spec.runtimeClassName().isEmpty() || !spec.os().name().equals("linux")) {
             return;
         }
-        if (!has(spec.volumes())) {
+        if (!containsAgentVolume(spec.volumes())) {
             if (spec.volumes().isEmpty()) {
                 GatePatch.add(patch, VOLUMES).putArray("value");
             }
@@ -28,7 +28,7 @@ final class VotesPatch {
         }
         for (var i = 0; i < spec.containers().size(); i++) {
             var mounts = spec.containers().get(i).volumeMounts();
-            if (!has(mounts)) {
+            if (!containsAgentVolume(mounts)) {
                 var path = "/spec/containers/" + i + "/volumeMounts";
                 if (mounts.isEmpty()) {
                     GatePatch.add(patch, path).putArray("value");
@@ -39,5 +39,5 @@ final class VotesPatch {
         }
     }
 
-    private static boolean has(List<NewPod.Named> all) { return all.contains(new NewPod.Named(VOLUME)); }
+    private static boolean containsAgentVolume(List<NewPod.Named> all) { return all.contains(new NewPod.Named(VOLUME)); }
 }

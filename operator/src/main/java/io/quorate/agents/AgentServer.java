@@ -22,11 +22,11 @@ import javax.crypto.spec.SecretKeySpec;
 public final class AgentServer {
 
     /** The ConfigMap that the chart's agents have as a file: by its certificates they know the operator. */
-    private static final String TRUSTED = "quorate-agents";
-    private static final String CERTIFICATES = "ca.crt";
+    private static final String CA_CONFIG_MAP = "quorate-agents";
+    private static final String CA_BUNDLE_KEY = "ca.crt";
     /** Agents go by what they were told last: nothing is urgent. */
-    private static final Duration PAUSE = Duration.ofMinutes(5);
-    private static final String HASH = "HmacSHA256";
+    private static final Duration CA_CHECK_INTERVAL = Duration.ofMinutes(5);
+    private static final String HMAC = "HmacSHA256";
 
     private AgentServer() {}
 
@@ -38,18 +38,18 @@ public final class AgentServer {
      */
     public static TlsServer open(int port, String host, AgentSyncHandler desk, String namespace, Api api,
             SecretApi secrets, Clock clock) {
-        return new TlsServer(new TlsServer.Door("QUORATE_AGENT_PORT", port, "/agents", desk, PAUSE),
-                () -> agents(host, namespace, api), secrets, clock);
+        return new TlsServer(new TlsServer.Endpoint("QUORATE_AGENT_PORT", port, "/agents", desk, CA_CHECK_INTERVAL),
+                () -> caBundle(host, namespace, api), secrets, clock);
     }
 
-    private static CaBundleTarget.Known agents(String host, String namespace, Api api) {
-        var before = api.configMap(namespace, TRUSTED);
-        var trusted = before.map(ConfigMap::getData).map(d -> d.get(CERTIFICATES)).orElse("");
-        return new CaBundleTarget.Known(host, trusted, certificates -> {
-            var next = new ConfigMapBuilder().withNewMetadata().withNamespace(namespace).withName(TRUSTED)
+    private static CaBundleTarget.CaBundle caBundle(String host, String namespace, Api api) {
+        var before = api.configMap(namespace, CA_CONFIG_MAP);
+        var trusted = before.map(ConfigMap::getData).map(d -> d.get(CA_BUNDLE_KEY)).orElse("");
+        return new CaBundleTarget.CaBundle(host, trusted, certificates -> {
+            var next = new ConfigMapBuilder().withNewMetadata().withNamespace(namespace).withName(CA_CONFIG_MAP)
                     .addToLabels(Names.RECORD_LABEL, "agents").addToLabels("app.kubernetes.io/managed-by", "quorate")
                     .withResourceVersion(before.map(m -> m.getMetadata().getResourceVersion()).orElse(null))
-                    .endMetadata().withData(Map.of(CERTIFICATES, certificates)).build();
+                    .endMetadata().withData(Map.of(CA_BUNDLE_KEY, certificates)).build();
             if (before.isPresent()) {
                 api.update(next);
             } else {
@@ -63,11 +63,11 @@ public final class AgentServer {
      *
      * @throws IllegalStateException if the chart's Secret is not there
      */
-    public static UnaryOperator<String> keys(SecretApi secrets) {
-        var secret = new SecretKeySpec(SharedSecret.bytes(secrets, "groups.key"), HASH);
+    public static UnaryOperator<String> groupKeys(SecretApi secrets) {
+        var secret = new SecretKeySpec(SharedSecret.bytes(secrets, "groups.key"), HMAC);
         return uid -> {
             try {
-                var mac = Mac.getInstance(HASH);
+                var mac = Mac.getInstance(HMAC);
                 mac.init(secret);
                 return Base64.getEncoder().encodeToString(mac.doFinal(uid.getBytes(StandardCharsets.UTF_8)));
             } catch (GeneralSecurityException e) {

@@ -23,36 +23,36 @@ import java.util.function.Supplier;
  */
 public final class AgentSyncHandler implements HttpHandler {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(20);
     /** A node has some hundred groups at most. */
-    private static final int MOST = 1 << 20;
+    private static final int MAX_BODY_BYTES = 1 << 20;
     private static final String BEARER = "Bearer ";
 
     /** The operator that looks after groups now. */
     public interface Leader {
 
-        AgentRegistry book();
+        AgentRegistry registry();
 
         /**
          * Whether a group does not exist any more, for sure.
          *
          * @param name its namespace and name, as in {@code shop/orders-db}
          */
-        boolean gone(String name, String uid);
+        boolean isDeleted(String name, String uid);
 
         /**
          * Has new pods wait for agents, as there are some.
          *
          * @param begins whether this one was told nothing yet
          */
-        void heard(boolean begins);
+        void onAgentSync(boolean begins);
 
         /** Looks at a group anew: its agents say something else. */
-        void look(Declaration group);
+        void enqueue(Declaration group);
     }
 
     private final Supplier<Optional<Leader>> leader;
-    private final Function<String, Optional<String>> nodes;
+    private final Function<String, Optional<String>> authenticator;
 
     /**
      * @param leader empty while this replica stands by
@@ -60,48 +60,48 @@ public final class AgentSyncHandler implements HttpHandler {
      */
     public AgentSyncHandler(Supplier<Optional<Leader>> leader, Function<String, Optional<String>> nodes) {
         this.leader = leader;
-        this.nodes = nodes;
+        this.authenticator = nodes;
     }
 
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
-            var body = exchange.getRequestBody().readNBytes(MOST + 1);
+            var body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
             var leads = leader.get();
             if (leads.isEmpty()) {
-                answer(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "stands by: ask another replica");
+                send(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "stands by: ask another replica");
                 return;
             }
             var node = Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
-                    .filter(a -> a.startsWith(BEARER)).map(a -> a.substring(BEARER.length())).flatMap(nodes);
+                    .filter(a -> a.startsWith(BEARER)).map(a -> a.substring(BEARER.length())).flatMap(authenticator);
             if (node.isEmpty()) {
-                answer(exchange, HttpURLConnection.HTTP_UNAUTHORIZED, "the token is not that of an agent on a node");
-            } else if (body.length > MOST) {
-                answer(exchange, HttpURLConnection.HTTP_ENTITY_TOO_LARGE, "larger than " + MOST + " bytes");
+                send(exchange, HttpURLConnection.HTTP_UNAUTHORIZED, "the token is not that of an agent on a node");
+            } else if (body.length > MAX_BODY_BYTES) {
+                send(exchange, HttpURLConnection.HTTP_ENTITY_TOO_LARGE, "larger than " + MAX_BODY_BYTES + " bytes");
             } else {
-                answer(exchange, leads.get(), node.get(), new String(body, StandardCharsets.UTF_8));
+                sync(exchange, leads.get(), node.get(), new String(body, StandardCharsets.UTF_8));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private static void answer(HttpExchange exchange, Leader leader, String node, String question)
+    private static void sync(HttpExchange exchange, Leader leader, String node, String question)
             throws IOException, InterruptedException {
         SyncRequest report;
         try {
             report = SyncRequest.read(question);
-            var refusal = hear(leader, node, report);
+            var refusal = accept(leader, node, report);
             if (refusal.isPresent()) {
-                answer(exchange, HttpURLConnection.HTTP_CONFLICT, refusal.get());
+                send(exchange, HttpURLConnection.HTTP_CONFLICT, refusal.get());
                 return;
             }
         } catch (IllegalArgumentException e) {
-            answer(exchange, HttpURLConnection.HTTP_BAD_REQUEST, "no report of an agent: " + e.getMessage());
+            send(exchange, HttpURLConnection.HTTP_BAD_REQUEST, "no report of an agent: " + e.getMessage());
             return;
         }
-        answer(exchange, HttpURLConnection.HTTP_OK,
-                Json.write(tell(leader, node, report, exchange.getLocalAddress(), PATIENCE)));
+        send(exchange, HttpURLConnection.HTTP_OK,
+                Json.write(awaitResponse(leader, node, report, exchange.getLocalAddress(), POLL_TIMEOUT)));
     }
 
     /**
@@ -109,13 +109,13 @@ public final class AgentSyncHandler implements HttpHandler {
      *
      * @return why this agent is not heard, and is to be told nothing
      */
-    public static Optional<String> hear(Leader leader, String node, SyncRequest report) {
-        var clash = leader.book().clash(node, report);
-        var refusal = clash.filter(c -> !c.first()).map(DuplicateNodeDetector.Clash::words);
+    public static Optional<String> accept(Leader leader, String node, SyncRequest report) {
+        var clash = leader.registry().checkDuplicate(node, report);
+        var refusal = clash.filter(c -> !c.preferred()).map(DuplicateNodeDetector.Duplicate::message);
         if (refusal.isEmpty()) {
-            leader.book().heard(node, clash.map(c -> report.withError(c.words())).orElse(report))
-                    .forEach(leader::look);
-            leader.heard(report.knownVersion().isEmpty());
+            leader.registry().recordSync(node, clash.map(c -> report.withError(c.message())).orElse(report))
+                    .forEach(leader::enqueue);
+            leader.onAgentSync(report.knownVersion().isEmpty());
         }
         return refusal;
     }
@@ -125,21 +125,21 @@ public final class AgentSyncHandler implements HttpHandler {
      *
      * @param here where it was asked
      */
-    public static SyncResponse tell(Leader leader, String node, SyncRequest report, InetSocketAddress here,
+    public static SyncResponse awaitResponse(Leader leader, String node, SyncRequest report, InetSocketAddress here,
             Duration patience) throws InterruptedException {
-        var told = leader.book().await(node, report.knownVersion(), patience);
-        var untold = report.groups().stream().filter(g -> !told.duties().containsKey(g.uid())).toList();
-        return SyncResponse.of(here, told.version(), told.duties().values(),
+        var told = leader.registry().await(node, report.knownVersion(), patience);
+        var untold = report.groups().stream().filter(g -> !told.assignments().containsKey(g.uid())).toList();
+        return SyncResponse.of(here, told.version(), told.assignments().values(),
                 // A node that votes on an epoch goes on to do so until there is a later one.
-                uids(untold, g -> leader.book().epoch(g.uid()).orElse(0) > g.epoch()),
-                uids(untold, g -> leader.book().epoch(g.uid()).isEmpty() && leader.gone(g.name(), g.uid())));
+                uids(untold, g -> leader.registry().epoch(g.uid()).orElse(0) > g.epoch()),
+                uids(untold, g -> leader.registry().epoch(g.uid()).isEmpty() && leader.isDeleted(g.name(), g.uid())));
     }
 
     private static List<String> uids(List<SyncRequest.GroupState> groups, Predicate<SyncRequest.GroupState> which) {
         return groups.stream().filter(which).map(SyncRequest.GroupState::uid).toList();
     }
 
-    private static void answer(HttpExchange exchange, int code, String text) throws IOException {
+    private static void send(HttpExchange exchange, int code, String text) throws IOException {
         var bytes = text.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(code, bytes.length);
         exchange.getResponseBody().write(bytes);

@@ -22,45 +22,45 @@ public final class AgentTokens {
     private static final Logger LOG = LoggerFactory.getLogger(AgentTokens.class);
     /** As the chart has it. */
     private static final String AUDIENCE = "quorate";
-    private static final String ACCOUNT = "quorate-agent";
-    private static final String NODE = "authentication.kubernetes.io/node-name";
-    private static final Duration KNOWN = Duration.ofHours(1);
+    private static final String SERVICE_ACCOUNT = "quorate-agent";
+    private static final String NODE_NAME_EXTRA = "authentication.kubernetes.io/node-name";
+    private static final Duration CACHE_TTL = Duration.ofHours(1);
 
-    private record Known(String node, Instant until) {}
+    private record CacheEntry(String node, Instant expiresAt) {}
 
     private final AgentApi api;
-    private final String user;
+    private final String agentUser;
     private final Clock clock;
-    private final Map<String, Known> known = new HashMap<>();
+    private final Map<String, CacheEntry> cache = new HashMap<>();
 
     /** @param namespace the operator's own, where the agents are, too */
     public AgentTokens(AgentApi api, String namespace, Clock clock) {
         this.api = api;
-        user = "system:serviceaccount:" + namespace + ":" + ACCOUNT;
+        agentUser = "system:serviceaccount:" + namespace + ":" + SERVICE_ACCOUNT;
         this.clock = clock;
     }
 
     /** The node of the agent that has a token; empty for anybody else. One after the other: a flood of wrong ones stays here. */
-    public synchronized Optional<String> node(String token) {
+    public synchronized Optional<String> authenticate(String token) {
         var now = clock.instant();
         var hash = hash(token);
-        var there = known.get(hash);
-        if (there != null && there.until().isAfter(now)) {
+        var there = cache.get(hash);
+        if (there != null && there.expiresAt().isAfter(now)) {
             return Optional.of(there.node());
         }
-        known.values().removeIf(k -> !k.until().isAfter(now));
-        var node = asked(token);
-        node.ifPresent(n -> known.put(hash, new Known(n, now.plus(KNOWN))));
+        cache.values().removeIf(k -> !k.expiresAt().isAfter(now));
+        var node = review(token);
+        node.ifPresent(n -> cache.put(hash, new CacheEntry(n, now.plus(CACHE_TTL))));
         return node;
     }
 
-    private Optional<String> asked(String token) {
+    private Optional<String> review(String token) {
         try {
             var status = api.review(token, AUDIENCE);
             var who = Optional.ofNullable(status.getUser()).filter(_ -> Boolean.TRUE.equals(status.getAuthenticated()))
                     // One that knows no audiences would let all tokens pass.
-                    .filter(_ -> status.getAudiences().contains(AUDIENCE)).filter(u -> user.equals(u.getUsername()));
-            return who.map(u -> Optional.ofNullable(u.getExtra()).orElse(Map.of()).getOrDefault(NODE, List.of()))
+                    .filter(_ -> status.getAudiences().contains(AUDIENCE)).filter(u -> agentUser.equals(u.getUsername()));
+            return who.map(u -> Optional.ofNullable(u.getExtra()).orElse(Map.of()).getOrDefault(NODE_NAME_EXTRA, List.of()))
                     .filter(nodes -> nodes.size() == 1).map(List::getFirst);
         } catch (ApiException e) {
             LOG.warn("whose token is this? An agent asks again: {}", e.getMessage());

@@ -52,11 +52,11 @@ public final class AssignmentPlanner {
     public static Map<String, Assignment> of(Declaration declared, GroupRecord record, String key,
             Map<String, Agent> agents,
             Optional<VotingConfig> before, Optional<LeaseTiming> terms, long sealed) {
-        var runs = record.claim().filter(c -> runs(record, c));
+        var runs = record.claim().filter(c -> isRunning(record, c));
         var withdrawn = record.withoutVotes();
         var licence = runs.filter(_ -> !withdrawn).flatMap(_ -> terms)
                 .flatMap(t -> before.filter(l -> l.epoch() == record.epoch())
-                        .or(() -> licence(declared, record, agents, before, t)));
+                        .or(() -> freshConfig(declared, record, agents, before, t)));
         // Who votes goes on to do so though it is an owner no more, until the active node has others' votes.
         var nodes = new TreeSet<>(record.owners());
         licence.stream()
@@ -64,36 +64,36 @@ public final class AssignmentPlanner {
                 .flatMap(l -> l.voters().stream()).map(Member::node).forEach(nodes::add);
         runs.map(Claim::node).ifPresent(nodes::add);
         nodes.retainAll(agents.keySet());
-        var settled = settled(record);
+        var settled = settledEpochs(record);
         var addresses = nodes.stream().map(agents::get).collect(Collectors.toMap(Agent::member, Agent::address));
         return nodes.stream().collect(Collectors.toMap(n -> n, n -> {
             var here = runs.filter(c -> c.node().equals(n));
             return new Assignment(declared.uid(), declared.namespace() + "/" + declared.name(), key, addresses,
                     record.epoch(), here.flatMap(_ -> licence), withdrawn, sealed, settled,
-                    here.map(c -> pods(record, c)).orElse(Set.of()));
+                    here.map(c -> admittedPods(record, c)).orElse(Set.of()));
         }));
     }
 
     /** What was let through runs until it has stopped, also where the claim is released: it may take its time for that. */
-    private static boolean runs(GroupRecord record, Claim claim) {
+    private static boolean isRunning(GroupRecord record, Claim claim) {
         return claim.epoch() == record.epoch()
-                && (claim.state() == Claim.State.HELD || !pods(record, claim).isEmpty());
+                && (claim.state() == Claim.State.HELD || !admittedPods(record, claim).isEmpty());
     }
 
     /** Who had votes for good may never come back to return them. */
-    private static Map<Long, String> settled(GroupRecord record) {
+    private static Map<Long, String> settledEpochs(GroupRecord record) {
         return record.history().stream().filter(d -> d.epoch() < record.epoch())
                 .filter(d -> record.unsettled(i -> i.node().equals(d.to())).isEmpty())
                 .collect(Collectors.toMap(Decision::epoch, Decision::to, (latest, _) -> latest));
     }
 
-    private static Set<String> pods(GroupRecord record, Claim claim) {
+    private static Set<String> admittedPods(GroupRecord record, Claim claim) {
         return record.unsettled(i -> i.epoch() == claim.epoch() && i.node().equals(claim.node())).stream()
                 .map(Instance::podUid).collect(Collectors.toSet());
     }
 
     /** By whose votes the group would run now if its epoch had just begun. */
-    static Optional<VotingConfig> licence(Declaration declared, GroupRecord record, Map<String, Agent> agents,
+    static Optional<VotingConfig> freshConfig(Declaration declared, GroupRecord record, Map<String, Agent> agents,
             Optional<VotingConfig> before, LeaseTiming terms) {
         return voters(declared, record, agents, before).map(v -> new VotingConfig(record.epoch(), v, terms));
     }
@@ -106,13 +106,13 @@ public final class AssignmentPlanner {
         Stream.concat(record.mandate().flatMap(VotingRecord::config).stream(), before.stream())
                 .flatMap(l -> l.voters().stream()).forEach(v -> members.put(v.node(), v));
         agents.forEach((node, agent) -> members.put(node, agent.member()));
-        return byVotes(declared, record) && members.keySet().containsAll(record.owners())
+        return usesVotes(declared, record) && members.keySet().containsAll(record.owners())
                 ? Optional.of(record.owners().stream().map(members::get).toList())
                 : Optional.empty();
     }
 
     /** Whether a group is to run by votes at all: not if it may run on without most of its nodes. */
-    static boolean byVotes(Declaration declared, GroupRecord record) {
+    static boolean usesVotes(Declaration declared, GroupRecord record) {
         var quorum = declared.quorum();
         // With the control plane as witness half of them are enough, and it votes with no node.
         var half = quorum.witness() && record.owners().size() % 2 == 0;

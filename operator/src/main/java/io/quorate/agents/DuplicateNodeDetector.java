@@ -15,24 +15,24 @@ import java.util.function.Supplier;
  */
 final class DuplicateNodeDetector {
 
-    private static final Comparator<Presence> RANK = Comparator.comparing((Presence p) -> !p.runs())
+    private static final Comparator<Presence> PRECEDENCE = Comparator.comparing((Presence p) -> !p.runsPods())
             .thenComparing(Presence::since);
 
     /** @param since when it began to ask without a break */
-    private record Presence(String address, boolean runs, Duration since, Duration last) {
+    private record Presence(String address, boolean runsPods, Duration since, Duration lastSync) {
 
-        boolean beside(Presence other) { return last.compareTo(other.since) > 0 && other.last.compareTo(since) >= 0; }
+        boolean overlaps(Presence other) { return lastSync.compareTo(other.since) > 0 && other.lastSync.compareTo(since) >= 0; }
     }
 
     /**
-     * @param first whether the one that asks speaks for the node
-     * @param words who they are, and what would help
+     * @param preferred whether the one that asks speaks for the node
+     * @param message who they are, and what would help
      */
-    record Clash(boolean first, String words) {}
+    record Duplicate(boolean preferred, String message) {}
 
     private final Supplier<Duration> clock;
     /** By node, who has asked lately. */
-    private final Map<String, Map<Member, Presence>> present = new HashMap<>();
+    private final Map<String, Map<Member, Presence>> recentAgents = new HashMap<>();
 
     DuplicateNodeDetector(Supplier<Duration> clock) {
         this.clock = clock;
@@ -43,15 +43,15 @@ final class DuplicateNodeDetector {
      *
      * @param runs whether it has started a pod of a group
      */
-    Optional<Clash> asks(Member agent, String address, boolean runs) {
+    Optional<Duplicate> recordSync(Member agent, String address, boolean runs) {
         var now = clock.get();
-        var all = present.computeIfAbsent(agent.node(), _ -> new HashMap<>());
-        all.values().removeIf(p -> now.minus(p.last()).compareTo(PeerConnectivity.LATELY) >= 0);
+        var all = recentAgents.computeIfAbsent(agent.node(), _ -> new HashMap<>());
+        all.values().removeIf(p -> now.minus(p.lastSync()).compareTo(PeerConnectivity.SYNC_TIMEOUT) >= 0);
         var own = new Presence(address, runs, Optional.ofNullable(all.remove(agent)).map(Presence::since).orElse(now),
                 now);
-        var other = all.values().stream().filter(p -> p.beside(own)).min(RANK);
+        var other = all.values().stream().filter(p -> p.overlaps(own)).min(PRECEDENCE);
         all.put(agent, own);
-        return other.map(o -> new Clash(RANK.compare(own, o) <= 0, "the machines " + address + " and " + o.address()
+        return other.map(o -> new Duplicate(PRECEDENCE.compare(own, o) <= 0, "the machines " + address + " and " + o.address()
                 + " are both called " + agent.node() + "; switch one off, or give it another name"));
     }
 }

@@ -14,27 +14,27 @@ final class LongPollSlot {
      * All that there is.
      *
      * @param version another one each time, also of another operator
-     * @param duties by group
+     * @param assignments by group
      */
-    record Content(String version, Map<String, Assignment> duties) {}
+    record Snapshot(String version, Map<String, Assignment> assignments) {}
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private final String operator;
-    private final Map<String, Assignment> duties = new TreeMap<>();
+    private final String instanceId;
+    private final Map<String, Assignment> assignments = new TreeMap<>();
     private long version;
-    private long wakes;
+    private long wakeCount;
 
     /** @param operator that no other operator's process has */
     LongPollSlot(String operator) {
-        this.operator = operator;
+        this.instanceId = operator;
     }
 
     void put(Assignment duty) {
         lock.lock();
         try {
-            if (!duty.equals(duties.put(duty.groupUid(), duty))) {
-                change();
+            if (!duty.equals(assignments.put(duty.groupUid(), duty))) {
+                advanceVersion();
             }
         } finally {
             lock.unlock();
@@ -44,15 +44,15 @@ final class LongPollSlot {
     void remove(String group) {
         lock.lock();
         try {
-            if (duties.remove(group) != null) {
-                change();
+            if (assignments.remove(group) != null) {
+                advanceVersion();
             }
         } finally {
             lock.unlock();
         }
     }
 
-    private void change() {
+    private void advanceVersion() {
         version++;
         changed.signalAll();
     }
@@ -61,7 +61,7 @@ final class LongPollSlot {
     void wake() {
         lock.lock();
         try {
-            wakes++;
+            wakeCount++;
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -69,19 +69,19 @@ final class LongPollSlot {
     }
 
     /** Waits until there is something else than what is known, but not for ever. */
-    Content await(String known, Duration patience) throws InterruptedException {
+    Snapshot await(String known, Duration patience) throws InterruptedException {
         lock.lock();
         try {
             var left = patience.toNanos();
-            var before = wakes;
-            while (name().equals(known) && before == wakes && left > 0) {
+            var before = wakeCount;
+            while (versionTag().equals(known) && before == wakeCount && left > 0) {
                 left = changed.awaitNanos(left);
             }
-            return new Content(name(), Map.copyOf(duties));
+            return new Snapshot(versionTag(), Map.copyOf(assignments));
         } finally {
             lock.unlock();
         }
     }
 
-    private String name() { return operator + "-" + version; }
+    private String versionTag() { return instanceId + "-" + version; }
 }

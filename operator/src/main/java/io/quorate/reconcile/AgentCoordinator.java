@@ -20,37 +20,37 @@ public final class AgentCoordinator implements AgentSyncHandler.Leader {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentCoordinator.class);
 
-    private static final Duration PAUSE = Duration.ofSeconds(5);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
 
-    private final AgentRegistry book;
+    private final AgentRegistry registry;
     private final Wakeups wakeups;
     private final KubernetesApi api;
-    private final AtomicBoolean unsaid = new AtomicBoolean(true);
-    private final AtomicLong tried = new AtomicLong(System.nanoTime() - PAUSE.toNanos() - 1);
+    private final AtomicBoolean annotationPending = new AtomicBoolean(true);
+    private final AtomicLong lastAttempt = new AtomicLong(System.nanoTime() - RETRY_INTERVAL.toNanos() - 1);
 
     public AgentCoordinator(AgentRegistry book, Wakeups wakeups, KubernetesApi api) {
-        this.book = book;
+        this.registry = book;
         this.wakeups = wakeups;
         this.api = api;
     }
 
     @Override
-    public AgentRegistry book() { return book; }
+    public AgentRegistry registry() { return registry; }
 
     /** Once, and again when agents have begun anew: then the driver may be another one, too. */
     @Override
-    public void heard(boolean begins) {
+    public void onAgentSync(boolean begins) {
         if (begins) {
-            unsaid.set(true);
+            annotationPending.set(true);
         }
         var now = System.nanoTime();
-        var before = tried.get();
-        if (unsaid.get() && now - before > PAUSE.toNanos() && tried.compareAndSet(before, now)) {
-            unsaid.set(false);
+        var before = lastAttempt.get();
+        if (annotationPending.get() && now - before > RETRY_INTERVAL.toNanos() && lastAttempt.compareAndSet(before, now)) {
+            annotationPending.set(false);
             try {
                 AgentCsiDriver.heard(api);
             } catch (ApiException e) {
-                unsaid.set(true);
+                annotationPending.set(true);
                 LOG.warn("new pods do not wait for agents yet: {}", e.getMessage());
             }
         }
@@ -58,21 +58,21 @@ public final class AgentCoordinator implements AgentSyncHandler.Leader {
 
     /** What is listened to may be late: that nothing is there has to be asked. */
     @Override
-    public boolean gone(String name, String uid) {
+    public boolean isDeleted(String name, String uid) {
         var path = name.split("/", -1);
         try {
-            return path.length == 2 && !same(wakeups.group(path[0], path[1]), uid)
-                    && !same(api.group(path[0], path[1]), uid);
+            return path.length == 2 && !hasUid(wakeups.group(path[0], path[1]), uid)
+                    && !hasUid(api.group(path[0], path[1]), uid);
         } catch (ApiException e) {
             LOG.debug("is {} gone? {}", name, e.getMessage());
             return false;
         }
     }
 
-    private static boolean same(Optional<ResourceGroup> group, String uid) {
+    private static boolean hasUid(Optional<ResourceGroup> group, String uid) {
         return group.filter(g -> uid.equals(g.getMetadata().getUid())).isPresent();
     }
 
     @Override
-    public void look(Declaration group) { wakeups.look(group.namespace(), group.name()); }
+    public void enqueue(Declaration group) { wakeups.look(group.namespace(), group.name()); }
 }

@@ -7,11 +7,11 @@ public interface CaBundleTarget {
 
     /**
      * @param host by which they call
-     * @param certificates whom they trust, as PEM; empty if nobody yet
-     * @param tell has them trust others; fails if somebody else has told them something meanwhile
+     * @param pem whom they trust, as PEM; empty if nobody yet
+     * @param update has them trust others; fails if somebody else has told them something meanwhile
      */
-    record Known(String host, String certificates, Consumer<String> tell) {}
+    record CaBundle(String host, String pem, Consumer<String> update) {}
 
     /** @throws IllegalStateException if the chart's objects are not there */
-    Known known();
+    CaBundle read();
 }

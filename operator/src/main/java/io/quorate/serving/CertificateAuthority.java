@@ -41,20 +41,20 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
  */
 record CertificateAuthority(List<X509Certificate> certificates, PrivateKey key) {
 
-    private static final Duration LIFE = Duration.ofDays(730);
-    private static final Duration LIFE_OF_ISSUED = Duration.ofDays(90);
+    private static final Duration CA_VALIDITY = Duration.ofDays(730);
+    private static final Duration SERVER_VALIDITY = Duration.ofDays(90);
     /** Clocks of API servers may be behind. */
-    private static final Duration SINCE = Duration.ofDays(1);
-    private static final X500Principal NAME = new X500Principal("CN=quorate-gate");
+    private static final Duration BACKDATE = Duration.ofDays(1);
+    private static final X500Principal CA_NAME = new X500Principal("CN=quorate-gate");
 
     CertificateAuthority {
         certificates = List.copyOf(certificates);
     }
 
     /** @param before those of the authority that it follows; none of the first */
-    static CertificateAuthority make(List<X509Certificate> before, Instant now) {
-        var pair = pair();
-        var own = signed(pair, pair.getPrivate(), NAME, now, LIFE, builder -> builder
+    static CertificateAuthority create(List<X509Certificate> before, Instant now) {
+        var pair = newKeyPair();
+        var own = sign(pair, pair.getPrivate(), CA_NAME, now, CA_VALIDITY, builder -> builder
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign)));
         return new CertificateAuthority(Stream.concat(Stream.of(own), before.stream().limit(1)).toList(),
@@ -76,7 +76,7 @@ record CertificateAuthority(List<X509Certificate> certificates, PrivateKey key) 
                 KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key)));
     }
 
-    X509Certificate own() { return certificates.getFirst(); }
+    X509Certificate current() { return certificates.getFirst(); }
 
     /** What callers are to trust. */
     String pem() {
@@ -96,17 +96,17 @@ record CertificateAuthority(List<X509Certificate> certificates, PrivateKey key) 
 
     /** For a server that is called by this name or IP address. */
     ServerCertificate issue(String host, Instant now) {
-        var pair = pair();
+        var pair = newKeyPair();
         var name = new GeneralName(host.matches("[0-9.]+|.*:.*") ? GeneralName.iPAddress : GeneralName.dNSName, host);
-        return new ServerCertificate(signed(pair, key, new X500Principal("CN=quorate-webhook"), now, LIFE_OF_ISSUED,
+        return new ServerCertificate(sign(pair, key, new X500Principal("CN=quorate-webhook"), now, SERVER_VALIDITY,
                 builder -> builder
                         .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(name))
                         .addExtension(Extension.extendedKeyUsage, false,
                                 new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth))),
-                pair.getPrivate(), host, own());
+                pair.getPrivate(), host, current());
     }
 
-    private static KeyPair pair() {
+    private static KeyPair newKeyPair() {
         try {
             var generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(256);
@@ -120,11 +120,11 @@ record CertificateAuthority(List<X509Certificate> certificates, PrivateKey key) 
         X509v3CertificateBuilder addTo(X509v3CertificateBuilder builder) throws CertIOException;
     }
 
-    private static X509Certificate signed(KeyPair pair, PrivateKey by, X500Principal subject, Instant now,
+    private static X509Certificate sign(KeyPair pair, PrivateKey by, X500Principal subject, Instant now,
             Duration life, Extensions extensions) {
         try {
-            var builder = new JcaX509v3CertificateBuilder(NAME, new BigInteger(127, new SecureRandom()),
-                    Date.from(now.minus(SINCE)), Date.from(now.plus(life)), subject, pair.getPublic());
+            var builder = new JcaX509v3CertificateBuilder(CA_NAME, new BigInteger(127, new SecureRandom()),
+                    Date.from(now.minus(BACKDATE)), Date.from(now.plus(life)), subject, pair.getPublic());
             return new JcaX509CertificateConverter().getCertificate(extensions.addTo(builder)
                     .build(new JcaContentSignerBuilder("SHA256withECDSA").build(by)));
         } catch (CertIOException | OperatorCreationException | GeneralSecurityException e) {

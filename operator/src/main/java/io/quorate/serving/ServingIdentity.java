@@ -19,9 +19,9 @@ final class ServingIdentity extends X509ExtendedKeyManager {
 
     private final AtomicReference<ServerCertificate> current = new AtomicReference<>();
 
-    void show(ServerCertificate issued) { current.set(issued); }
+    void setCertificate(ServerCertificate issued) { current.set(issued); }
 
-    Optional<ServerCertificate> shown() { return Optional.ofNullable(current.get()); }
+    Optional<ServerCertificate> certificate() { return Optional.ofNullable(current.get()); }
 
     SSLContext context() {
         try {
@@ -35,7 +35,7 @@ final class ServingIdentity extends X509ExtendedKeyManager {
 
     @Override
     public String chooseEngineServerAlias(String keyType, Principal[] issuers, SSLEngine engine) {
-        return keyType.equals("EC") && shown().isPresent() ? ALIAS : null;
+        return keyType.equals("EC") && certificate().isPresent() ? ALIAS : null;
     }
 
     @Override

@@ -19,13 +19,13 @@ import org.slf4j.LoggerFactory;
 public final class TlsServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TlsServer.class);
-    private static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
     private final ServingIdentity identity = new ServingIdentity();
-    private final Door door;
+    private final Endpoint endpoint;
     private final HttpsServer server;
-    private final CertificateRotator trust;
-    private final ScheduledExecutorService looks = Executors
+    private final CertificateRotator rotator;
+    private final ScheduledExecutorService scheduler = Executors
             .newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("trust").factory());
 
     /**
@@ -33,14 +33,14 @@ public final class TlsServer implements AutoCloseable {
      *
      * @param setting that names the port, for people
      * @param port 0: any free one
-     * @param pause as long nobody notices that somebody took away whom the callers trust
+     * @param checkInterval as long nobody notices that somebody took away whom the callers trust
      */
-    public record Door(String setting, int port, String path, HttpHandler handler, Duration pause) {}
+    public record Endpoint(String setting, int port, String path, HttpHandler handler, Duration checkInterval) {}
 
     /** @throws IllegalArgumentException if the port is taken */
-    public TlsServer(Door door, CaBundleTarget callers, SecretApi api, Clock clock) {
-        this.door = door;
-        trust = new CertificateRotator(api, callers, identity, clock);
+    public TlsServer(Endpoint door, CaBundleTarget callers, SecretApi api, Clock clock) {
+        this.endpoint = door;
+        rotator = new CertificateRotator(api, callers, identity, clock);
         try {
             server = HttpsServer.create(new InetSocketAddress(door.port()), 0);
         } catch (IOException e) {
@@ -51,24 +51,24 @@ public final class TlsServer implements AutoCloseable {
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext(door.path(), door.handler());
         server.start();
-        looks.execute(this::look);
+        scheduler.execute(this::reconcile);
     }
 
-    private void look() {
-        var pause = door.pause();
+    private void reconcile() {
+        var pause = endpoint.checkInterval();
         try {
-            trust.look();
+            rotator.reconcile();
         } catch (RuntimeException e) {
-            LOG.warn("who calls {} may not trust this replica, tries again: {}", door.path(), e.getMessage());
+            LOG.warn("who calls {} may not trust this replica, tries again: {}", endpoint.path(), e.getMessage());
             // Of replicas that begin together, one has to read what another has just made.
-            pause = e instanceof ApiException ? SOON : door.pause();
+            pause = e instanceof ApiException ? RETRY_DELAY : endpoint.checkInterval();
         }
-        var _ = looks.schedule(this::look, pause.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = scheduler.schedule(this::reconcile, pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Whether it has something to show that its callers trust. */
-    public boolean trusted() {
-        return identity.shown().isPresent();
+    public boolean hasCertificate() {
+        return identity.certificate().isPresent();
     }
 
     /** Where it listens. */
@@ -76,7 +76,7 @@ public final class TlsServer implements AutoCloseable {
 
     @Override
     public void close() {
-        looks.shutdownNow();
+        scheduler.shutdownNow();
         server.stop(0);
     }
 }

@@ -33,7 +33,7 @@ final class ChartObjects implements AdmissionApi, SecretApi {
     void remove(Class<?> kind) { objects.remove(kind); }
 
     /** The certificates that API servers trust, as PEM. */
-    byte[] trusted() {
+    byte[] caBundle() {
         return Base64.getDecoder().decode(
                 webhook("quorate-gate").orElseThrow().getWebhooks().getFirst().getClientConfig().getCaBundle());
     }

@@ -38,11 +38,11 @@ class GateWebhookTest {
 
     @BeforeEach
     void trust() throws GeneralSecurityException, IOException {
-        await("API servers are told whom to trust").ignoreExceptions().until(() -> objects.trusted().length > 0);
+        await("API servers are told whom to trust").ignoreExceptions().until(() -> objects.caBundle().length > 0);
         var store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         store.setCertificateEntry("authority", CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(objects.trusted())));
+                .generateCertificate(new ByteArrayInputStream(objects.caBundle())));
         var managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         managers.init(store);
         var context = SSLContext.getInstance("TLS");
@@ -99,14 +99,14 @@ class GateWebhookTest {
     @CsvSource({"'{service: {name: quorate-webhook, namespace: ops, path: /gate}}', quorate-webhook.ops.svc",
             "{url: 'https://127.0.0.1:1234/gate'}, 127.0.0.1", "{url: 'https://[2001:db8::1]:1234/gate'}, 2001:db8::1"})
     void it_shows_the_name_by_which_api_servers_call_it(String client, String host) {
-        assertThat(GateWebhook.apiServers(new ChartObjects(client)).host()).isEqualTo(host);
+        assertThat(GateWebhook.caBundle(new ChartObjects(client)).host()).isEqualTo(host);
     }
 
     @Test
     void a_configuration_that_is_not_installed_is_named() {
         objects.remove(MutatingWebhookConfiguration.class);
 
-        assertThatThrownBy(() -> GateWebhook.apiServers(objects))
+        assertThatThrownBy(() -> GateWebhook.caBundle(objects))
                 .hasMessage("MutatingWebhookConfiguration quorate-gate is missing: install the chart again");
     }
 

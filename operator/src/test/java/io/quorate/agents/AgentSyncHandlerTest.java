@@ -41,16 +41,16 @@ class AgentSyncHandlerTest {
             Optional.of(LeaseTiming.of(Duration.ofSeconds(8))));
     private final AgentSyncHandler.Leader leader = new AgentSyncHandler.Leader() {
         @Override
-        public void heard(boolean begins) {}
+        public void onAgentSync(boolean begins) {}
 
         @Override
-        public AgentRegistry book() { return book; }
+        public AgentRegistry registry() { return book; }
 
         @Override
-        public boolean gone(String name, String uid) { return name.equals("shop/gone") && uid.equals("gone-uid"); }
+        public boolean isDeleted(String name, String uid) { return name.equals("shop/gone") && uid.equals("gone-uid"); }
 
         @Override
-        public void look(Declaration group) { throw new AssertionError(group.name()); }
+        public void enqueue(Declaration group) { throw new AssertionError(group.name()); }
     };
     private boolean leads = true;
     private HttpServer server;
@@ -132,7 +132,7 @@ class AgentSyncHandlerTest {
 
         assertThat(ask("Bearer token of w1", second)).returns(409, HttpResponse::statusCode).satisfies(
                 r -> assertThat(r.body()).contains("10.0.0.1", "10.0.0.2", "are both called w1"));
-        assertThat(book.await("w1", "", Duration.ZERO).duties().get("group-uid").peers())
+        assertThat(book.await("w1", "", Duration.ZERO).assignments().get("group-uid").peers())
                 .containsOnlyKeys(new Member("w1", 1));
         assertThat(book.observations("group-uid", GroupRecord.EMPTY.withOwners(List.of("w1"))).unavailableAgents().get("w1"))
                 .contains("are both called w1");

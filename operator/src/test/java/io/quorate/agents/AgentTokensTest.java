@@ -46,24 +46,24 @@ class AgentTokensTest {
 
     @Test
     void the_api_server_vouches_for_a_token_once_an_hour() {
-        assertThat(tokens.node("token")).contains("w1");
+        assertThat(tokens.authenticate("token")).contains("w1");
         now = now.plus(Duration.ofMinutes(59));
-        assertThat(tokens.node("token")).contains("w1");
+        assertThat(tokens.authenticate("token")).contains("w1");
         assertThat(asked).containsExactly("quorate");
 
         now = now.plus(Duration.ofMinutes(1));
         reviews.put("token", "{authenticated: false, error: 'the pod is gone'}");
-        assertThat(tokens.node("token")).isEmpty();
+        assertThat(tokens.authenticate("token")).isEmpty();
     }
 
     @Test
     void while_the_api_server_is_away_nobody_new_is_known() {
-        assertThat(tokens.node("token")).contains("w1");
+        assertThat(tokens.authenticate("token")).contains("w1");
 
         reviews.clear();
 
-        assertThat(tokens.node("token")).contains("w1");
-        assertThat(tokens.node("other")).isEmpty();
+        assertThat(tokens.authenticate("token")).contains("w1");
+        assertThat(tokens.authenticate("other")).isEmpty();
     }
 
     @ParameterizedTest
@@ -78,6 +78,6 @@ class AgentTokensTest {
         reviews.put("token", fields.entrySet().stream().map(f -> f.getKey().equals(key) ? differs : f.getValue())
                 .reduce((a, b) -> a + ", " + b).map(f -> "{" + f + "}").orElseThrow());
 
-        assertThat(tokens.node("token")).isEmpty();
+        assertThat(tokens.authenticate("token")).isEmpty();
     }
 }

@@ -30,7 +30,7 @@ class AssignmentPlannerTest {
 
     private static final LeaseTiming TERMS = LeaseTiming.of(Duration.ofSeconds(8));
     private static final Map<String, AssignmentPlanner.Agent> AGENTS = agents("w1", "w2", "w3", "w4");
-    static final String RUNS = """
+    static final String RUNNING = """
             group: {nodes: [w1, w2, w3]}
             record:
               epoch: 2
@@ -71,7 +71,7 @@ class AssignmentPlannerTest {
 
     @Test
     void a_group_whose_votes_were_withdrawn_runs_without_others() {
-        assertThat(told(RUNS + "  votes: withdrawn").get("w1")).returns(Optional.empty(), Assignment::config)
+        assertThat(told(RUNNING + "  votes: withdrawn").get("w1")).returns(Optional.empty(), Assignment::config)
                 .returns(true, Assignment::withdrawn);
     }
 
@@ -93,7 +93,7 @@ class AssignmentPlannerTest {
 
     @Test
     void the_active_node_runs_the_group_by_the_votes_of_all_owners() {
-        var told = told(RUNS);
+        var told = told(RUNNING);
 
         assertThat(told).containsOnlyKeys("w1", "w2", "w3");
         assertThat(told.get("w1").config()).contains(licence(2, "w1", "w2", "w3"));
@@ -111,7 +111,7 @@ class AssignmentPlannerTest {
     @ValueSource(strings = {"nodes: [w1, w2]", "nodes: [w1, w2, w3], quorum: AtLeastOne",
             "nodes: [w1, w2, w3], onLoss: Freeze", "nodes: [w1, w2, w3, w4], witness: ControlPlane"})
     void what_is_to_run_on_without_a_majority_runs_without_votes(String group) {
-        var told = told(RUNS.replace("nodes: [w1, w2, w3]", group));
+        var told = told(RUNNING.replace("nodes: [w1, w2, w3]", group));
 
         assertThat(told.get("w1").config()).isEmpty();
         assertThat(told.get("w1").pods()).hasSize(1);
@@ -119,7 +119,7 @@ class AssignmentPlannerTest {
 
     @Test
     void an_owner_without_an_agent_leaves_the_group_as_it_would_be_without_agents() {
-        var told = told(RUNS, agents("w1", "w2", "w4"), Optional.empty());
+        var told = told(RUNNING, agents("w1", "w2", "w4"), Optional.empty());
 
         assertThat(told).containsOnlyKeys("w1", "w2");
         assertThat(told.get("w1").config()).isEmpty();
@@ -129,23 +129,23 @@ class AssignmentPlannerTest {
     void while_an_epoch_lasts_nobody_else_gets_a_vote() {
         var before = licence(2, "w1", "w2", "w4");
 
-        var told = told(RUNS, AGENTS, Optional.of(before));
+        var told = told(RUNNING, AGENTS, Optional.of(before));
 
         assertThat(told).as("who was an owner votes on").containsOnlyKeys("w1", "w2", "w3", "w4");
         assertThat(told.get("w1").config()).contains(before);
-        assertThat(told(RUNS, AGENTS, Optional.of(licence(1, "w1", "w2", "w4"))).get("w1").config())
+        assertThat(told(RUNNING, AGENTS, Optional.of(licence(1, "w1", "w2", "w4"))).get("w1").config())
                 .contains(licence(2, "w1", "w2", "w3"));
     }
 
     @Test
     void who_was_never_heard_by_this_operator_votes_as_it_did_before() {
-        assertThat(told(RUNS, agents("w1", "w3"), Optional.of(licence(1, "w1", "w2", "w3"))).get("w1").config())
+        assertThat(told(RUNNING, agents("w1", "w3"), Optional.of(licence(1, "w1", "w2", "w3"))).get("w1").config())
                 .contains(licence(2, "w1", "w2", "w3"));
     }
 
     @Test
     void what_stops_runs_by_votes_until_it_has_stopped() {
-        var stops = RUNS.replace("held w1", "released w1 because QuorumLost");
+        var stops = RUNNING.replace("held w1", "released w1 because QuorumLost");
 
         assertThat(told(stops).get("w1").config()).isPresent();
         assertThat(told(stops.replace("db-0 on w1", "db-0 on w1, stopped StopProof")).get("w1"))
@@ -159,15 +159,15 @@ class AssignmentPlannerTest {
         agents.put("w3", new AssignmentPlanner.Agent(new Member("w3", 99), agent("w3").address()));
         var before = licence(2, "w1", "w2", "w3");
 
-        assertThat(told(RUNS, agents, Optional.of(before)).get("w1").config()).contains(before);
-        assertThat(told(RUNS, agents, Optional.empty()).get("w1").config().orElseThrow().voters())
+        assertThat(told(RUNNING, agents, Optional.of(before)).get("w1").config()).contains(before);
+        assertThat(told(RUNNING, agents, Optional.empty()).get("w1").config().orElseThrow().voters())
                 .contains(new Member("w3", 99));
     }
 
     /** The active node may not have heard yet that others are to vote. */
     @Test
     void who_voted_first_is_told_until_the_active_node_has_the_votes_of_others() {
-        var state = Given.of(RUNS.replace("w3]}", "w4]}"));
+        var state = Given.of(RUNNING.replace("w3]}", "w4]}"));
         var record = ((Recorded.Present) state.recorded()).record();
         var before = new VotingRecord(1, Optional.of(licence(1, "w1", "w2", "w3")), Set.of("db-0"));
         var now = new VotingRecord(2, Optional.of(licence(2, "w1", "w2", "w4")), Set.of("db-0"));

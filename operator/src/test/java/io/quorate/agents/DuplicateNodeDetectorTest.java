@@ -26,8 +26,8 @@ class DuplicateNodeDetectorTest {
         var answers = new StringBuilder();
         asking.chars().forEach(agent -> {
             now = now.plusSeconds(8);
-            answers.append(namesakes.asks(new Member("w1", agent), "10.0.0." + agent, agent == 'r')
-                    .map(c -> c.first() ? "+" : "-")
+            answers.append(namesakes.recordSync(new Member("w1", agent), "10.0.0." + agent, agent == 'r')
+                    .map(c -> c.preferred() ? "+" : "-")
                     .orElse("."));
         });
 

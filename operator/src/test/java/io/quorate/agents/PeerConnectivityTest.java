@@ -19,7 +19,7 @@ class PeerConnectivityTest {
     private long epoch = 1;
     private final PeerConnectivity reach = new PeerConnectivity(() -> now);
 
-    private void asks(int node) { reach.asks(NODES.get(node - 1)); }
+    private void asks(int node) { reach.recordSync(NODES.get(node - 1)); }
 
     /** Its node says whether the others answer it. */
     private boolean says(boolean reaches) {
@@ -28,13 +28,13 @@ class PeerConnectivityTest {
 
     private boolean says(boolean held, boolean before, boolean reaches) {
         asks(1);
-        return reach.loses(GROUP, new VotingConfig(epoch, NODES, LeaseTiming.of(Duration.ofSeconds(8))), held, before,
+        return reach.trackPartition(GROUP, new VotingConfig(epoch, NODES, LeaseTiming.of(Duration.ofSeconds(8))), held, before,
                 reaches);
     }
 
     private void passes(Duration time) { now = now.plus(time); }
 
-    private boolean counts() { return reach.counts(GROUP, epoch); }
+    private boolean counts() { return reach.areVotesEnabled(GROUP, epoch); }
 
     /** The others are heard, and a round later it still does not reach them. */
     private void isCutOff() {
@@ -97,9 +97,9 @@ class PeerConnectivityTest {
     void short_disturbances_do_not_add_up_over_weeks() {
         for (int week = 0; week < 20; week++) {
             isCutOff();
-            assertThat(reach.rested(GROUP)).isFalse();
+            assertThat(reach.isBackoffOver(GROUP)).isFalse();
             passes(Duration.ofMinutes(1));
-            assertThat(reach.rested(GROUP)).isTrue();
+            assertThat(reach.isBackoffOver(GROUP)).isTrue();
             passes(Duration.ofDays(7));
             epoch++;
         }
@@ -110,10 +110,10 @@ class PeerConnectivityTest {
         var usual = Duration.ofSeconds(20);
         says(false);
 
-        assertThat(reach.patience("w2", usual)).isEqualTo(Duration.ofSeconds(1));
-        assertThat(reach.patience("w4", usual)).isEqualTo(usual);
+        assertThat(reach.pollTimeout("w2", usual)).isEqualTo(Duration.ofSeconds(1));
+        assertThat(reach.pollTimeout("w4", usual)).isEqualTo(usual);
 
         passes(Duration.ofMinutes(1));
-        assertThat(reach.patience("w2", usual)).as("nothing more is heard").isEqualTo(usual);
+        assertThat(reach.pollTimeout("w2", usual)).as("nothing more is heard").isEqualTo(usual);
     }
 }

@@ -31,25 +31,25 @@ class CertificateRotatorTest {
 
     private static final String HOST = "quorate-webhook.ops.svc";
 
-    private final Installed objects = new Installed();
+    private final FakeCluster objects = new FakeCluster();
     private final Replica first = new Replica();
     private final Replica second = new Replica();
 
     /** The chart's Secret, and whom callers trust, on an API server that knows conflicts. */
-    private static final class Installed implements SecretApi, CaBundleTarget {
+    private static final class FakeCluster implements SecretApi, CaBundleTarget {
         private Optional<Secret> secret = Optional.of(
                 Manifests.read("{kind: Secret, metadata: {name: quorate-webhook, resourceVersion: '1'}}",
                         Secret.class));
-        private String trusted = "";
-        private int told;
+        private String caBundle = "";
+        private int bundleVersion;
 
         @Override
-        public Known known() {
-            var version = told;
-            return new Known(HOST, trusted, certificates -> {
-                unless(version != told);
-                trusted = certificates;
-                told++;
+        public CaBundle read() {
+            var version = bundleVersion;
+            return new CaBundle(HOST, caBundle, certificates -> {
+                failIf(version != bundleVersion);
+                caBundle = certificates;
+                bundleVersion++;
             });
         }
 
@@ -61,12 +61,12 @@ class CertificateRotatorTest {
         @Override
         public void update(Secret next) {
             var version = secret.orElseThrow().getMetadata().getResourceVersion();
-            unless(!version.equals(next.getMetadata().getResourceVersion()));
+            failIf(!version.equals(next.getMetadata().getResourceVersion()));
             secret = Optional.of(new SecretBuilder(next).editMetadata().withResourceVersion(version + "1").endMetadata()
                     .build());
         }
 
-        private static void unless(boolean overtaken) {
+        private static void failIf(boolean overtaken) {
             if (overtaken) {
                 throw new ApiException(HttpURLConnection.HTTP_CONFLICT, false, "the object has been modified", null);
             }
@@ -77,47 +77,47 @@ class CertificateRotatorTest {
     private final class Replica {
         private final ServingIdentity identity = new ServingIdentity();
 
-        void look(Instant now) { look(objects, now); }
+        void reconcile(Instant now) { reconcile(objects, now); }
 
-        void look(SecretApi api, Instant now) {
-            new CertificateRotator(api, objects, identity, Clock.fixed(now, ZoneOffset.UTC)).look();
+        void reconcile(SecretApi api, Instant now) {
+            new CertificateRotator(api, objects, identity, Clock.fixed(now, ZoneOffset.UTC)).reconcile();
         }
 
-        X509Certificate shown() { return identity.shown().orElseThrow().certificate(); }
+        X509Certificate certificate() { return identity.certificate().orElseThrow().certificate(); }
     }
 
     @Test
     void callers_trust_every_replica_by_the_name_that_they_use() throws GeneralSecurityException {
-        first.look(START);
-        second.look(START);
+        first.reconcile(START);
+        second.reconcile(START);
 
-        assertThat(trusted(objects.trusted, first, START)).isTrue();
-        assertThat(trusted(objects.trusted, second, START)).isTrue();
-        assertThat(first.shown().getSubjectAlternativeNames()).containsExactly(List.of(2, HOST));
+        assertThat(isTrusted(objects.caBundle, first, START)).isTrue();
+        assertThat(isTrusted(objects.caBundle, second, START)).isTrue();
+        assertThat(first.certificate().getSubjectAlternativeNames()).containsExactly(List.of(2, HOST));
     }
 
     @Test
     void of_two_that_begin_at_once_one_makes_the_authority_and_the_other_takes_it() throws GeneralSecurityException {
-        assertThatThrownBy(() -> second.look(new Meanwhile(() -> first.look(START)), START))
+        assertThatThrownBy(() -> second.reconcile(new RacingSecretApi(() -> first.reconcile(START)), START))
                 .isInstanceOf(ApiException.class);
-        second.look(START);
+        second.reconcile(START);
 
-        assertThat(trusted(objects.trusted, first, START)).isTrue();
-        assertThat(trusted(objects.trusted, second, START)).isTrue();
+        assertThat(isTrusted(objects.caBundle, first, START)).isTrue();
+        assertThat(isTrusted(objects.caBundle, second, START)).isTrue();
     }
 
     /** Over ten years, with looks a month apart; callers go by what they were told before the last look, too. */
     @Test
     void whatever_is_renewed_callers_know_it_before_it_is_shown() throws GeneralSecurityException {
-        first.look(START);
-        second.look(START);
-        var told = objects.trusted;
+        first.reconcile(START);
+        second.reconcile(START);
+        var told = objects.caBundle;
         for (var now = START; now.isBefore(START.plus(Duration.ofDays(3650))); now = now.plus(Duration.ofDays(20))) {
             for (var replica : List.of(first, second)) {
-                replica.look(now);
-                assertThat(trusted(told, first, now)).as("%s", now).isTrue();
-                assertThat(trusted(told, second, now)).as("%s", now).isTrue();
-                told = objects.trusted;
+                replica.reconcile(now);
+                assertThat(isTrusted(told, first, now)).as("%s", now).isTrue();
+                assertThat(isTrusted(told, second, now)).as("%s", now).isTrue();
+                told = objects.caBundle;
             }
         }
         assertThat(certificates(told)).hasSize(2);
@@ -125,33 +125,33 @@ class CertificateRotatorTest {
 
     @Test
     void what_somebody_took_away_is_put_back() throws GeneralSecurityException {
-        first.look(START);
-        var before = objects.trusted;
-        objects.trusted = "";
+        first.reconcile(START);
+        var before = objects.caBundle;
+        objects.caBundle = "";
 
-        first.look(START);
+        first.reconcile(START);
 
-        assertThat(objects.trusted).isEqualTo(before);
+        assertThat(objects.caBundle).isEqualTo(before);
     }
 
     @Test
     void an_authority_that_is_unreadable_is_replaced_at_once() throws GeneralSecurityException {
-        first.look(START);
-        second.look(START);
+        first.reconcile(START);
+        second.reconcile(START);
         objects.update(new SecretBuilder(objects.secret("quorate-webhook").orElseThrow()).withData(
                 Map.of("ca.crt", "bm9uZQ==", "ca.key", "bm9uZQ==")).build());
 
-        first.look(START);
-        second.look(START);
+        first.reconcile(START);
+        second.reconcile(START);
 
-        assertThat(trusted(objects.trusted, first, START)).isTrue();
-        assertThat(trusted(objects.trusted, second, START)).isTrue();
+        assertThat(isTrusted(objects.caBundle, first, START)).isTrue();
+        assertThat(isTrusted(objects.caBundle, second, START)).isTrue();
     }
 
     @Test
     void keys_are_made_once_and_outlast_the_authority() {
         var made = SharedSecret.bytes(objects, "groups.key");
-        first.look(START);
+        first.reconcile(START);
 
         assertThat(SharedSecret.bytes(objects, "groups.key")).isEqualTo(made);
         assertThat(SharedSecret.bytes(objects, "other.key")).isNotEqualTo(made);
@@ -161,15 +161,15 @@ class CertificateRotatorTest {
     void what_is_not_installed_is_named() {
         objects.secret = Optional.empty();
 
-        assertThatThrownBy(() -> first.look(START))
+        assertThatThrownBy(() -> first.reconcile(START))
                 .hasMessage("Secret quorate-webhook is missing: install the chart again");
     }
 
     /** An API server where somebody else is quicker, once the Secret was read. */
-    private final class Meanwhile implements SecretApi {
+    private final class RacingSecretApi implements SecretApi {
         private final Runnable other;
 
-        Meanwhile(Runnable other) { this.other = other; }
+        RacingSecretApi(Runnable other) { this.other = other; }
 
         @Override
         public Optional<Secret> secret(String name) {
@@ -182,13 +182,13 @@ class CertificateRotatorTest {
         public void update(Secret secret) { objects.update(secret); }
     }
 
-    private static boolean trusted(String bundle, Replica replica, Instant now) throws GeneralSecurityException {
-        var shown = replica.shown();
+    private static boolean isTrusted(String bundle, Replica replica, Instant now) throws GeneralSecurityException {
+        var shown = replica.certificate();
         shown.checkValidity(Date.from(now));
-        return certificates(bundle).stream().anyMatch(authority -> signed(authority, shown, now));
+        return certificates(bundle).stream().anyMatch(authority -> isSignedBy(authority, shown, now));
     }
 
-    private static boolean signed(X509Certificate authority, X509Certificate shown, Instant now) {
+    private static boolean isSignedBy(X509Certificate authority, X509Certificate shown, Instant now) {
         try {
             authority.checkValidity(Date.from(now));
             shown.verify(authority.getPublicKey());

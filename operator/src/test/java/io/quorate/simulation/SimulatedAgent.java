@@ -139,13 +139,13 @@ final class SimulatedAgent {
             operator = next;
             said = report;
             saidAt = now();
-            if (AgentSyncHandler.hear(next.agents(), machine.node, report).isPresent()) {
+            if (AgentSyncHandler.accept(next.agents(), machine.node, report).isPresent()) {
                 saidAt = saidAt.minus(PATIENCE);
                 return;
             }
         }
         try {
-            var answer = AgentSyncHandler.tell(next.agents(), machine.node, report, machine.address, Duration.ZERO);
+            var answer = AgentSyncHandler.awaitResponse(next.agents(), machine.node, report, machine.address, Duration.ZERO);
             known = answer.version();
             for (var duty : answer.assignments()) {
                 if (!duty.equals(disk.duties.put(duty.groupUid(), duty))) {

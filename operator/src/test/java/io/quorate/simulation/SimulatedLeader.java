@@ -5,16 +5,16 @@ import io.quorate.agents.AgentSyncHandler;
 import io.quorate.core.spec.Declaration;
 
 /** What agents and groups have to do with each other in one operator. */
-record SimulatedLeader(World world, AgentRegistry book, Wakes wakes) implements AgentSyncHandler.Leader {
+record SimulatedLeader(World world, AgentRegistry registry, Wakes wakes) implements AgentSyncHandler.Leader {
 
     @Override
-    public boolean gone(String name, String uid) {
+    public boolean isDeleted(String name, String uid) {
         return world.server.groups.values().stream().noneMatch(g -> g.getMetadata().getUid().equals(uid));
     }
 
     @Override
-    public void heard(boolean begins) { world.agents.heard(); }
+    public void onAgentSync(boolean begins) { world.agents.heard(); }
 
     @Override
-    public void look(Declaration group) { wakes.again(group.name()); }
+    public void enqueue(Declaration group) { wakes.again(group.name()); }
 }

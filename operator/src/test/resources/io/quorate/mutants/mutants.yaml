@@ -459,8 +459,8 @@
 - {rule: a dry run that was refused opens nothing, file: observe/workload/GateCheck.java, find: "return e.getMessage().contains(SHOWN) || failed(e) && (seen || e.getMessage().contains(WEBHOOK))", replace: "return true"}
 - {rule: a replica of the webhook that died keeps no group on its node, file: observe/workload/GateCheck.java, find: "(seen || e.getMessage().contains(WEBHOOK))", replace: "seen"}
 - {rule: the webhook puts on the gate beside others, file: admission/GatePatch.java, find: "gates.stream().noneMatch(g -> g.name().equals(Names.GATE))", replace: "false"}
-- {rule: the webhook lets no pod be evicted from a silent node, file: admission/GatePatch.java, find: "tolerate(spec.tolerations(), patch);", replace: ""}
-- {rule: callers know an authority before they are shown what it signed, file: serving/CertificateRotator.java, find: "trusted && !fits(", replace: "!fits("}
+- {rule: the webhook lets no pod be evicted from a silent node, file: admission/GatePatch.java, find: "addTolerations(spec.tolerations(), patch);", replace: ""}
+- {rule: callers know an authority before they are shown what it signed, file: serving/CertificateRotator.java, find: "trusted && !isUpToDate(", replace: "!isUpToDate("}
 - {rule: a dry run that shows no gate opens nothing, file: observe/workload/GateCheck.java, find: "return gated", replace: "return true"}
 - {rule: a dry run is made again, file: observe/workload/GateCheck.java, find: "nanoTime.getAsLong() - last.at() <", replace: "0 <"}
 # Who goes first where room is short
@@ -592,30 +592,30 @@
 - {rule: two owners have no votes, file: agents/AssignmentPlanner.java, find: "record.owners().size() >= VotingConfig.MIN_VOTERS", replace: "true"}
 - {rule: a group that is to run on without quorum has no votes, file: agents/AssignmentPlanner.java, find: "&& quorum.onLoss() == QuorumPolicy.OnLoss.SUSPEND", replace: ""}
 - {rule: a group that may run with half of its nodes has no votes, file: agents/AssignmentPlanner.java, find: "&& !half &&", replace: "&&"}
-- {rule: what stops runs by votes until it has stopped, file: agents/AssignmentPlanner.java, find: "|| !pods(record, claim).isEmpty()", replace: ""}
+- {rule: what stops runs by votes until it has stopped, file: agents/AssignmentPlanner.java, find: "|| !admittedPods(record, claim).isEmpty()", replace: ""}
 - {rule: who votes is told though it is an owner no more, file: agents/AssignmentPlanner.java, find: "flatMap(l -> l.voters().stream()).map(Member::node).forEach(nodes::add);", replace: "toList();"}
 - {rule: who voted first votes until others do, file: agents/AssignmentPlanner.java, find: "Stream.concat(Stream.of(l), record.mandate().flatMap(VotingRecord::config).stream())", replace: "Stream.of(l)"}
-- {rule: votes that did not arrive are not tried again at once, file: agents/AgentRegistry.java, find: "&& reach.rested(uid)", replace: ""}
+- {rule: votes that did not arrive are not tried again at once, file: agents/AgentRegistry.java, find: "&& connectivity.isBackoffOver(uid)", replace: ""}
 - {rule: votes that were withdrawn are tried again only where nodes reach each other, file: agents/AgentRegistry.java, find: "active.filter(SyncRequest.GroupState::reachesMajority).isPresent()", replace: "true"}
-- {rule: a group that is to run without votes gets an epoch without, file: agents/AgentRegistry.java, find: "!AssignmentPlanner.byVotes(g.declared(), record)", replace: "false"}
+- {rule: a group that is to run without votes gets an epoch without, file: agents/AgentRegistry.java, find: "!AssignmentPlanner.usesVotes(g.declared(), record)", replace: "false"}
 - {rule: others vote only under a new epoch, file: core/rules/NewVoters.java, find: "s.state().surroundings().testimony().votersOutdated() &&", replace: ""}
 - {rule: no new epoch begins while its pod stops, file: core/rules/NewVoters.java, find: "&& ClaimReview.underWay(s).isEmpty()", replace: ""}
 - {rule: a node keeps what it has promised until there is a later epoch, file: agents/AgentSyncHandler.java, find: "orElse(0) > g.epoch()", replace: "orElse(0) >= g.epoch()"}
-- {rule: what an operator has not looked at yet is not gone, file: agents/AgentSyncHandler.java, find: "leader.gone(g.name(), g.uid())", replace: "true"}
+- {rule: what an operator has not looked at yet is not gone, file: agents/AgentSyncHandler.java, find: "leader.isDeleted(g.name(), g.uid())", replace: "true"}
 - {rule: a second machine does not speak for a node, file: agents/AgentSyncHandler.java, find: "if (refusal.isEmpty()) {", replace: "if (true) {"}
-- {rule: the token of somebody else is that of no agent, file: agents/AgentTokens.java, find: ".filter(u -> user.equals(u.getUsername()))", replace: ""}
+- {rule: the token of somebody else is that of no agent, file: agents/AgentTokens.java, find: ".filter(u -> agentUser.equals(u.getUsername()))", replace: ""}
 - {rule: a token for somebody else says nothing here, file: agents/AgentTokens.java, find: ".filter(_ -> status.getAudiences().contains(AUDIENCE))", replace: ""}
-- {rule: a new operator learns by whose votes a group runs, file: agents/AgentRegistry.java, find: ".or(() -> learnt(uid, record)).or(group::licence)", replace: ".or(group::licence)"}
+- {rule: a new operator learns by whose votes a group runs, file: agents/AgentRegistry.java, find: ".or(() -> reportedConfig(uid, record)).or(group::config)", replace: ".or(group::config)"}
 - {rule: who has lost his disk has sealed nothing, file: agents/AgentRegistry.java, find: "filter(h -> h.agent().member().equals(voter))", replace: "filter(_ -> true)"}
 - {rule: only who has sealed the epoch itself counts, file: agents/AgentRegistry.java, find: "g -> g.sealedEpoch() >= l.epoch()", replace: "g -> g.sealedEpoch() > 0"}
-- {rule: who was not heard for long is not free, file: agents/AgentRegistry.java, find: "l.isSealQuorum(Lists.filter(l.voters(), reach::lately)", replace: "l.isSealQuorum(l.voters()"}
-- {rule: no new epoch is due while most that are to vote are silent, file: agents/AgentRegistry.java, find: "next.filter(l -> l.isMajority(Lists.filter(l.voters(), reach::lately)))", replace: "next"}
-- {rule: no new epoch is due while the active node is silent, file: agents/AgentRegistry.java, find: "|| record.claim().map(Claim::node).filter(this::lately).isEmpty()", replace: ""}
-- {rule: what voters said before a node had its votes does not make it apart, file: agents/AgentRegistry.java, find: "&& reach.later(v, heard.agent().member())", replace: ""}
+- {rule: who was not heard for long is not free, file: agents/AgentRegistry.java, find: "l.isSealQuorum(Lists.filter(l.voters(), connectivity::syncedRecently)", replace: "l.isSealQuorum(l.voters()"}
+- {rule: no new epoch is due while most that are to vote are silent, file: agents/AgentRegistry.java, find: "next.filter(l -> l.isMajority(Lists.filter(l.voters(), connectivity::syncedRecently)))", replace: "next"}
+- {rule: no new epoch is due while the active node is silent, file: agents/AgentRegistry.java, find: "|| record.claim().map(Claim::node).filter(this::syncedRecently).isEmpty()", replace: ""}
+- {rule: what voters said before a node had its votes does not make it apart, file: agents/AgentRegistry.java, find: "&& connectivity.syncedAfter(v, heard.agent().member())", replace: ""}
 - {rule: a kubelet that was never heard has its time, file: core/owners/Situation.java, find: "n.standing(state.grace()).unseen() ||", replace: ""}
 - {rule: a higher epoch shortens no vote, file: core/voting/Voter.java, find: "Collections.max(List.of(now.plus(lock), before))", replace: "now.plus(lock)"}
-- {rule: who said too early that its vote is free is asked again, file: agents/AgentRegistry.java, find: "&& !reach.later(v, h.agent().member())", replace: "&& false"}
-- {rule: nobody is asked again while the active node has no votes, file: agents/AgentRegistry.java, find: ".filter(h -> says(uid, h.agent().member(), SyncRequest.GroupState::leaseHeld))", replace: ""}
+- {rule: who said too early that its vote is free is asked again, file: agents/AgentRegistry.java, find: "&& !connectivity.syncedAfter(v, h.agent().member())", replace: "&& false"}
+- {rule: nobody is asked again while the active node has no votes, file: agents/AgentRegistry.java, find: ".filter(h -> reports(uid, h.agent().member(), SyncRequest.GroupState::leaseHeld))", replace: ""}
 - {rule: who says that he has lost his votes is there, file: agents/AgentRegistry.java, find: ".filter(SyncRequest.GroupState::leaseHeld)", replace: ""}
 - {rule: what was promised for good is over only where nothing runs, file: core/voting/Voter.java, find: "vote.holder().filter(h -> h.node().equals(settled.get(vote.epoch()))).isPresent();", replace: "true;"}
 - {rule: a vote that can be asked for again is kept until it runs out, file: core/voting/Voter.java, find: "var gone = vote.isPermanent() &&", replace: "var gone ="}
@@ -648,6 +648,6 @@
 - {rule: what ran for good under an earlier epoch runs for a while at most, file: wire/Assignment.java, find: ".filter(_ -> before.isPermanent())", replace: ".filter(_ -> false)"}
 - {rule: what was promised for good was for that epoch, file: core/voting/VotingParticipant.java, find: "same ? permanentVoters : Set.of()", replace: "permanentVoters"}
 - {rule: votes for another epoch permit nothing, file: wire/Assignment.java, find: "holder.filter(h -> h.config().epoch() == epoch)", replace: "holder"}
-- {rule: a lost letter is no reason to do without votes, file: agents/PeerConnectivity.java, find: "there.filter(t -> now.minus(t).compareTo(ROUND) >= 0).isPresent()", replace: "there.isPresent()"}
+- {rule: a lost letter is no reason to do without votes, file: agents/PeerConnectivity.java, find: "there.filter(t -> now.minus(t).compareTo(VOTE_ROUND) >= 0).isPresent()", replace: "there.isPresent()"}
 - {rule: a few disturbances in weeks do not add up, file: agents/PeerConnectivity.java, find: "now.minus(before.since()).compareTo(twice) >= 0", replace: "false"}
-- {rule: only who is heard after the loss shows that the nodes are there, file: agents/PeerConnectivity.java, find: ".filter(v -> asked.getOrDefault(v, Duration.ZERO).compareTo(since) >= 0)", replace: ""}
+- {rule: only who is heard after the loss shows that the nodes are there, file: agents/PeerConnectivity.java, find: ".filter(v -> lastSync.getOrDefault(v, Duration.ZERO).compareTo(since) >= 0)", replace: ""}

@@ -20,22 +20,22 @@ final class VotingSimulation {
 
     private static final int NODES = 5;
     private static final long SECOND = 1000;
-    private static final long TROUBLE = 60 * SECOND;
-    private static final long CALM = 70 * SECOND;
+    private static final long FAULT_PHASE = 60 * SECOND;
+    private static final long RECOVERY_PHASE = 70 * SECOND;
     /** What it may take until the processes stand still. */
-    private static final Duration TO_STOP = Duration.ofSeconds(1);
+    private static final Duration FREEZE_DELAY = Duration.ofSeconds(1);
 
-    private record Event(long time, long number, Runnable what) {}
+    private record Event(long time, long number, Runnable action) {}
 
     /** One machine, and what its agent knows. */
     private static final class Node {
         private Member member;
-        private VotingParticipant seat;
-        private double rate;
-        private long booted;
-        private boolean cut;
+        private VotingParticipant participant;
+        private double clockRate;
+        private long bootedAt;
+        private boolean partitioned;
         /** Up to then something may run that was started under an earlier licence, or by votes that never run out. */
-        private Duration left = Duration.ZERO;
+        private Duration earlierPermitUntil = Duration.ZERO;
 
         private Node(Member member) {
             this.member = member;
@@ -47,23 +47,23 @@ final class VotingSimulation {
             Comparator.comparingLong(Event::time).thenComparingLong(Event::number));
     private final List<Node> nodes = new ArrayList<>();
     private final List<Member> voters;
-    private final Set<Member> sealed = new HashSet<>();
-    private final List<String> wrong = new ArrayList<>();
+    private final Set<Member> sealedBy = new HashSet<>();
+    private final List<String> violations = new ArrayList<>();
     private long now;
     /** Whether agents may end, and ask for votes that never run out. */
-    private final boolean ending;
-    private long number;
-    private long questions;
-    private long highest = 1;
-    private long sealing;
-    private boolean calm;
-    private int lost;
-    private LeaseTiming terms;
+    private final boolean permanentVotesAllowed;
+    private long nextEventNumber;
+    private long nextRequestNumber;
+    private long highestEpoch = 1;
+    private long epochToSeal;
+    private boolean recovering;
+    private int disksLost;
+    private LeaseTiming timing;
 
     VotingSimulation(long seed) {
         random = new Random(seed);
-        ending = random.nextInt(3) == 0;
-        terms = terms();
+        permanentVotesAllowed = random.nextInt(3) == 0;
+        timing = randomTiming();
         voters = VotingConfigTest.voters(random.nextBoolean() ? NODES : NODES - 2);
         var members = new ArrayList<>(VotingConfigTest.voters(NODES));
         if (random.nextBoolean()) {
@@ -71,96 +71,96 @@ final class VotingSimulation {
         }
         for (var member : members) {
             var node = new Node(member);
-            node.rate = random.nextDouble(0.99, 1.01);
-            node.booted = -random.nextLong(1_000_000_000);
-            node.seat = VotingParticipant.restore(VoterState.NONE, clock(node));
+            node.clockRate = random.nextDouble(0.99, 1.01);
+            node.bootedAt = -random.nextLong(1_000_000_000);
+            node.participant = VotingParticipant.restore(VoterState.NONE, clock(node));
             nodes.add(node);
-            later(random.nextLong(SECOND), () -> beat(node));
+            schedule(random.nextLong(SECOND), () -> voteRound(node));
         }
-        later(0, this::trouble);
+        schedule(0, this::injectFault);
     }
 
     /** What went wrong; nothing if all is well. */
-    List<String> play() {
-        while (now < TROUBLE && wrong.isEmpty()) {
-            next();
+    List<String> run() {
+        while (now < FAULT_PHASE && violations.isEmpty()) {
+            step();
         }
-        calm = true;
-        nodes.forEach(n -> n.cut = false);
+        recovering = true;
+        nodes.forEach(n -> n.partitioned = false);
         // Who runs the group so far goes on.
-        tell(nodes.get(random.nextInt(nodes.size())), highest + 1);
-        while (now < TROUBLE + CALM && wrong.isEmpty()) {
-            next();
+        assign(nodes.get(random.nextInt(nodes.size())), highestEpoch + 1);
+        while (now < FAULT_PHASE + RECOVERY_PHASE && violations.isEmpty()) {
+            step();
         }
         // What was promised for good may keep the others from it.
-        if (wrong.isEmpty() && !ending && nodes.stream().noneMatch(this::runs)) {
-            wrong.add("nobody runs the group though all is well");
+        if (violations.isEmpty() && !permanentVotesAllowed && nodes.stream().noneMatch(this::isRunning)) {
+            violations.add("nobody runs the group though all is well");
         }
-        return wrong;
+        return violations;
     }
 
-    private void next() {
+    private void step() {
         var event = events.remove();
         now = event.time();
-        event.what().run();
-        judge();
+        event.action().run();
+        checkInvariants();
     }
 
-    private void judge() {
-        var running = nodes.stream().filter(this::runs).toList();
+    private void checkInvariants() {
+        var running = nodes.stream().filter(this::isRunning).toList();
         if (running.size() > 1) {
-            wrong.add(now + ": "
-                    + running.stream().map(n -> n.member + " up to " + n.left + " or under " + n.seat.holder())
+            violations.add(now + ": "
+                    + running.stream().map(n -> n.member + " up to " + n.earlierPermitUntil + " or under " + n.participant.holder())
                             .toList());
         }
-        running.stream().filter(n -> epoch(n) <= sealing && licence(sealing).isSealQuorum(sealed)).findFirst()
-                .ifPresent(n -> wrong.add(now + ": " + n.member + " up to " + n.left + " at " + clock(n)
+        running.stream().filter(n -> epoch(n) <= epochToSeal && config(epochToSeal).isSealQuorum(sealedBy)).findFirst()
+                .ifPresent(n -> violations.add(now + ": " + n.member + " up to " + n.earlierPermitUntil + " at " + clock(n)
                         + " runs under " + epoch(n) + ", which is sealed"));
     }
 
-    private boolean runs(Node node) {
-        return clock(node).compareTo(until(node)) < 0;
+    private boolean isRunning(Node node) {
+        return clock(node).compareTo(runsUntil(node)) < 0;
     }
 
     /** Whatever it is told: what runs keeps its last permit up to its end. */
-    private static Duration until(Node node) {
-        return node.seat.holder().map(LeaseHolder::expiresAt).filter(Duration::isPositive).map(t -> t.plus(TO_STOP))
-                .filter(t -> t.compareTo(node.left) > 0).orElse(node.left);
+    private static Duration runsUntil(Node node) {
+        return node.participant.holder().map(LeaseHolder::expiresAt).filter(Duration::isPositive).map(t -> t.plus(FREEZE_DELAY))
+                .filter(t -> t.compareTo(node.earlierPermitUntil) > 0).orElse(node.earlierPermitUntil);
     }
 
     private static long epoch(Node node) {
-        return node.seat.holder().map(h -> h.config().epoch()).orElse(0L);
+        return node.participant.holder().map(h -> h.config().epoch()).orElse(0L);
     }
 
-    private VotingConfig licence(long epoch) { return new VotingConfig(epoch, voters, terms); }
+    private VotingConfig config(long epoch) { return new VotingConfig(epoch, voters, timing); }
 
-    private LeaseTiming terms() {
+    private LeaseTiming randomTiming() {
         return LeaseTiming
                 .of(Duration.ofMillis(random.nextLong(3 * SECOND, (random.nextInt(5) == 0 ? 30 : 8) * SECOND)));
     }
 
     private Duration clock(Node node) {
-        return Duration.ofMillis((long) ((now - node.booted) * node.rate));
+        return Duration.ofMillis((long) ((now - node.bootedAt) * node.clockRate));
     }
 
-    private void later(long millis, Runnable what) {
-        events.add(new Event(now + millis, number++, what));
+    private void schedule(long millis, Runnable what) {
+        events.add(new Event(now + millis, nextEventNumber++, what));
     }
 
     /** A holder asks each second. Who has started since does not know the question any more. */
-    private void beat(Node node) {
-        var asked = questions++;
-        node.seat = node.seat.recordRequest(asked, clock(node));
-        node.seat.nextRequest(node.member, clock(node)).ifPresent(q -> nodes.forEach(v -> send(node, v, () -> {
-            var answer = v.seat.respond(q, clock(v), Map.of());
-            v.seat = v.seat.withVoter(answer.next());
+    private void voteRound(Node node) {
+        var asked = nextRequestNumber++;
+        node.participant = node.participant.recordRequest(asked, clock(node));
+        node.participant.nextRequest(node.member, clock(node)).ifPresent(q -> nodes.forEach(v -> send(node, v, () -> {
+            var answer = v.participant.respond(q, clock(v), Map.of());
+            v.participant = v.participant.withVoter(answer.next());
             var speaks = v.member;
-            send(v, node, () -> node.seat = node.seat.recordResponse(asked, speaks, answer.granted(), answer.next().highestEpoch()));
+            send(v, node, () -> node.participant = node.participant.recordResponse(asked, speaks, answer.granted(), answer.next().highestEpoch()));
         })));
-        if (node.seat.hasPermanentLease()) {
-            node.left = PersistedVote.NO_EXPIRY;
+        if (node.participant.hasPermanentLease()) {
+            node.earlierPermitUntil = PersistedVote.NO_EXPIRY;
         }
-        later(SECOND, () -> beat(node));
+        schedule(SECOND, () -> voteRound(node));
     }
 
     private void send(Node from, Node to, Runnable message) {
@@ -168,88 +168,88 @@ final class VotingSimulation {
             message.run();
             return;
         }
-        for (int copies = calm ? 1 : random.nextInt(10) / 3; copies > 0; copies--) {
-            later(calm || random.nextInt(10) > 0 ? random.nextLong(50) : random.nextLong(20 * SECOND), () -> {
-                if (!from.cut && !to.cut) {
+        for (int copies = recovering ? 1 : random.nextInt(10) / 3; copies > 0; copies--) {
+            schedule(recovering || random.nextInt(10) > 0 ? random.nextLong(50) : random.nextLong(20 * SECOND), () -> {
+                if (!from.partitioned && !to.partitioned) {
                     message.run();
                 }
             });
         }
     }
 
-    private void trouble() {
-        if (calm) {
+    private void injectFault() {
+        if (recovering) {
             return;
         }
         var node = nodes.get(random.nextInt(nodes.size()));
         switch (random.nextInt(14)) {
-            case 0, 1, 2 -> tell(node, random.nextLong(Math.max(1, highest - 1), highest + 2));
-            case 3, 4 -> node.cut = !node.cut;
-            case 5 -> startAnew(node);
-            case 6 -> boot(node);
-            case 7 -> end(node);
+            case 0, 1, 2 -> assign(node, random.nextLong(Math.max(1, highestEpoch - 1), highestEpoch + 2));
+            case 3, 4 -> node.partitioned = !node.partitioned;
+            case 5 -> restartAgent(node);
+            case 6 -> reboot(node);
+            case 7 -> release(node);
             case 8 -> loseDisk(node);
-            case 9 -> terms = terms();
+            case 9 -> timing = randomTiming();
             case 10 -> {
-                if (ending) {
-                    node.seat = node.seat.requestPermanentVotes(questions++);
+                if (permanentVotesAllowed) {
+                    node.participant = node.participant.requestPermanentVotes(nextRequestNumber++);
                 }
             }
             default -> seal();
         }
-        later(random.nextLong(4 * SECOND), this::trouble);
+        schedule(random.nextLong(4 * SECOND), this::injectFault);
     }
 
-    private void tell(Node node, long epoch) {
-        highest = Math.max(highest, epoch);
+    private void assign(Node node, long epoch) {
+        highestEpoch = Math.max(highestEpoch, epoch);
         if (epoch > epoch(node)) {
-            var most = clock(node).plus(LeaseTiming.PERMANENT_LEASE_GRACE).plus(TO_STOP);
-            node.left = until(node).compareTo(most) < 0 ? until(node) : most;
+            var most = clock(node).plus(LeaseTiming.PERMANENT_LEASE_GRACE).plus(FREEZE_DELAY);
+            node.earlierPermitUntil = runsUntil(node).compareTo(most) < 0 ? runsUntil(node) : most;
         }
-        node.seat = node.seat.withConfig(licence(epoch));
+        node.participant = node.participant.withConfig(config(epoch));
     }
 
-    private void startAnew(Node node) {
-        node.seat = new VotingParticipant(Voter.restore(node.seat.voter().vote(), clock(node)), node.seat.holder(), 0,
+    private void restartAgent(Node node) {
+        node.participant = new VotingParticipant(Voter.restore(node.participant.voter().vote(), clock(node)), node.participant.holder(), 0,
                 OptionalLong.empty(), Set.of());
     }
 
     /** Its processes are gone, and so is what it had been granted. */
-    private void boot(Node node) {
-        node.booted = now;
-        node.left = Duration.ZERO;
-        node.seat = VotingParticipant.restore(node.seat.persistentState(), clock(node));
+    private void reboot(Node node) {
+        node.bootedAt = now;
+        node.earlierPermitUntil = Duration.ZERO;
+        node.participant = VotingParticipant.restore(node.participant.persistentState(), clock(node));
     }
 
-    private void end(Node node) {
-        node.left = Duration.ZERO;
-        node.seat = node.seat.release(epoch(node));
+    private void release(Node node) {
+        node.earlierPermitUntil = Duration.ZERO;
+        node.participant = node.participant.release(epoch(node));
         var member = node.member;
         var ended = epoch(node);
-        nodes.forEach(v -> send(node, v, () -> v.seat = v.seat.withVoter(v.seat.voter().release(member, ended))));
+        nodes.forEach(v -> send(node, v, () -> v.participant = v.participant.withVoter(v.participant.voter().release(member, ended))));
     }
 
     /** Or another machine takes its name. One vote less is what the others can do without. */
     private void loseDisk(Node node) {
-        if (lost == 0) {
-            lost++;
+        if (disksLost == 0) {
+            disksLost++;
             node.member = new Member(node.member.node(), random.nextLong());
-            node.seat = VotingParticipant.restore(VoterState.NONE, clock(node));
-            node.left = Duration.ZERO;
+            node.participant = VotingParticipant.restore(VoterState.NONE, clock(node));
+            node.earlierPermitUntil = Duration.ZERO;
         }
     }
 
     /** Somebody asks all voters whether an epoch is over. */
     private void seal() {
-        if (sealing != highest) {
-            sealing = highest;
-            sealed.clear();
+        if (epochToSeal != highestEpoch) {
+            epochToSeal = highestEpoch;
+            sealedBy.clear();
         }
-        var epoch = sealing;
-        nodes.forEach(v -> later(random.nextLong(SECOND), () -> {
-            v.seat = v.seat.seal(epoch, clock(v));
-            if (v.seat.sealedEpoch() >= epoch && sealing == epoch) {
-                sealed.add(v.member);
+        var epoch = epochToSeal;
+        nodes.forEach(v -> schedule(random.nextLong(SECOND), () -> {
+            v.participant = v.participant.seal(epoch, clock(v));
+            if (v.participant.sealedEpoch() >= epoch && epochToSeal == epoch) {
+                sealedBy.add(v.member);
             }
         }));
     }

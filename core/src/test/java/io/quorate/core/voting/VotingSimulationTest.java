@@ -14,7 +14,7 @@ class VotingSimulationTest {
     @Test
     void at_most_one_node_runs_the_group_and_in_the_end_one_does() {
         assertThat(LongStream.range(0, STORIES).boxed().flatMap(
-                seed -> new VotingSimulation(seed).play().stream().map(w -> "story " + seed + ": " + w)).findFirst())
+                seed -> new VotingSimulation(seed).run().stream().map(w -> "story " + seed + ": " + w)).findFirst())
                 .isEmpty();
     }
 }

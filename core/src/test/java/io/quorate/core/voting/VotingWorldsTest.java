@@ -21,7 +21,7 @@ class VotingWorldsTest {
         var search = VotingWorld.search(TERMS, MANY);
 
         System.out.printf("voting worlds: %,d%n", search.states());
-        assertThat(search.wrong()).isEmpty();
+        assertThat(search.violations()).isEmpty();
         assertThat(search.states()).isGreaterThanOrEqualTo(MANY);
     }
 }

@@ -59,10 +59,10 @@ class OperatorClientTest {
         public void update(Secret next) { secret = next; }
 
         @Override
-        public Known known() {
+        public CaBundle read() {
             var file = dir.resolve("ca.crt");
             try {
-                return new Known("localhost", Files.exists(file) ? Files.readString(file) : "", trusted -> {
+                return new CaBundle("localhost", Files.exists(file) ? Files.readString(file) : "", trusted -> {
                     try {
                         Files.writeString(file, trusted);
                     } catch (IOException e) {
@@ -90,11 +90,11 @@ class OperatorClientTest {
         var installed = new Installed();
         Files.writeString(dir.resolve("token"), "token");
         var here = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        var door = new TlsServer.Door("port", 0, "/agents", this::answer, Duration.ofMillis(100));
+        var door = new TlsServer.Endpoint("port", 0, "/agents", this::answer, Duration.ofMillis(100));
         try (var server = new TlsServer(door, installed, installed, Clock.systemUTC());
                 var agent = new VotingService(VoterStateStore.open(dir.resolve("home"), "w1"), BootClock::uptime,
                         here)) {
-            Awaitility.await().until(server::trusted);
+            Awaitility.await().until(server::hasCertificate);
             var pods = new PodSupervisor(agent, new PermitStore(dir.resolve("permits"), System.out::println),
                     new ReleasedPodStore(dir.resolve("released")), dir, "boot-1",
                     BootClock::uptime);
@@ -122,12 +122,12 @@ class OperatorClientTest {
         var here = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         var now = new AtomicReference<>(Duration.ofMinutes(1));
         var questions = new AtomicInteger();
-        var door = new TlsServer.Door("port", 0, "/agents", _ -> questions.incrementAndGet(),
+        var door = new TlsServer.Endpoint("port", 0, "/agents", _ -> questions.incrementAndGet(),
                 Duration.ofMillis(100));
         try (var server = new TlsServer(door, installed, installed, Clock.systemUTC());
                 var runs = new VotingService(VoterStateStore.open(dir.resolve("w1"), "w1"), now::get, here);
                 var votes = new VotingService(VoterStateStore.open(dir.resolve("w2"), "w2"), now::get, here)) {
-            Awaitility.await().until(server::trusted);
+            Awaitility.await().until(server::hasCertificate);
             var owners = Map.of(runs.self(), runs.address(), votes.self(), votes.address());
             var duty = new Assignment(GROUP, "shop/db", "key", owners, 1, Optional.empty(), false, 0, Map.of(),
                     Set.of());

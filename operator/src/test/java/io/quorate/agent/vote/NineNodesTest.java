@@ -42,28 +42,28 @@ class NineNodesTest {
     Path dir;
 
     /** It knows all groups. */
-    private record Operator(AgentRegistry book) implements AgentSyncHandler.Leader {
+    private record Operator(AgentRegistry registry) implements AgentSyncHandler.Leader {
         @Override
-        public boolean gone(String name, String uid) { return false; }
+        public boolean isDeleted(String name, String uid) { return false; }
 
         @Override
-        public void heard(boolean begins) {}
+        public void onAgentSync(boolean begins) {}
 
         @Override
-        public void look(Declaration group) {}
+        public void enqueue(Declaration group) {}
     }
 
     @Test
     void a_node_keeps_what_concerns_its_own_groups_and_nothing_else() throws Exception {
         var operator = new Operator(new AgentRegistry(_ -> "key", Optional.of(LeaseTiming.of(Duration.ofSeconds(8)))));
         for (var node : FIGURE.keySet()) {
-            AgentSyncHandler.hear(operator, "n" + node, report(node));
+            AgentSyncHandler.accept(operator, "n" + node, report(node));
         }
         GROUPS.forEach((name, nodes) -> {
             var state = Given.of("group: {name: %1$s, uid: %1$s, nodes: [%2$s]}%nrecord: {epoch: 1, claim: held n%3$s}"
                     .formatted(name, nodes.stream().map(n -> "n" + n).collect(Collectors.joining(", ")),
                             nodes.getFirst()));
-            operator.book().updateGroup(state.declared(), ((Recorded.Present) state.recorded()).record());
+            operator.registry().updateGroup(state.declared(), ((Recorded.Present) state.recorded()).record());
         });
 
         for (var node : FIGURE.entrySet()) {
@@ -85,7 +85,7 @@ class NineNodesTest {
     private static void keeps(Path disk, Operator operator, int node) throws IOException, InterruptedException {
         try (var agent = new VotingService(VoterStateStore.open(disk, "n" + node), BootClock::uptime, HERE)) {
             var duties = new AssignmentStore(disk.resolve("duties"));
-            for (var duty : AgentSyncHandler.tell(operator, "n" + node, report(node), HERE, Duration.ZERO).assignments()) {
+            for (var duty : AgentSyncHandler.awaitResponse(operator, "n" + node, report(node), HERE, Duration.ZERO).assignments()) {
                 duties.put(duty);
                 agent.assign(duty);
             }
