@@ -23,7 +23,7 @@ import io.quorate.observe.Observer;
 import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.observe.node.BrakeReading;
 import io.quorate.observe.node.FenceReading;
-import io.quorate.port.cache.CachingApi;
+import io.quorate.port.cache.SharedReads;
 import io.quorate.port.client.KubernetesApi;
 import io.quorate.port.objects.OperatorScope;
 import io.quorate.reconcile.AgentCoordinator;
@@ -72,7 +72,7 @@ public final class QuorateOperator implements AutoCloseable {
             new ThreadPoolExecutor.CallerRunsPolicy());
     private final Wakeups wakeups;
     private final Heartbeats heartbeats;
-    private final CachingApi looks;
+    private final SharedReads reads;
     /** The lead is lost, a kind of object cannot be listened to any more, or it was closed. */
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Optional<AgentCoordinator> agents;
@@ -103,12 +103,12 @@ public final class QuorateOperator implements AutoCloseable {
                 new ClusterRecords(api, settings.namespace(), clock));
         this.agents = agents.map(b -> new AgentCoordinator(b, wakeups, api));
         var said = agents.map(Agents.class::cast).orElse(Agents.NONE);
-        looks = new CachingApi(api, wakeups::told, System::nanoTime);
-        var groupRecords = new GroupRecords(looks, clock);
-        var nodeRecords = new NodeRecords(looks, settings.namespace());
-        var observer = new Observer(looks, clock, heartbeats, groupRecords, nodeRecords, settings.kubelets(),
+        reads = new SharedReads(api, wakeups::told, System::nanoTime);
+        var groupRecords = new GroupRecords(api, clock);
+        var nodeRecords = new NodeRecords(api, settings.namespace());
+        var observer = new Observer(api, clock, heartbeats, groupRecords, nodeRecords, settings.kubelets(),
                 settings.nodeDownAfter(), wakeups::relocated, wakeups::remediation, said);
-        var reporter = new Reporter(looks, clock, events);
+        var reporter = new Reporter(api, clock, events);
         operator = new Operator(overrider -> {
             overrider.withKubernetesClient(client).withCloseClientOnStop(false)
                     .withStopOnInformerErrorDuringStartup(false).withInformerStoppedHandler(this::deaf)
@@ -129,9 +129,9 @@ public final class QuorateOperator implements AutoCloseable {
                 new BrakeReading(settings.fenceShare(), wakeups::nodes)), fencing, events, clock,
                 settings.namespace(), wakeups::told);
         var reconciler = new GroupReconciler(
-                new GroupEvaluator(looks, observer, reporter, System::nanoTime, heartbeats::sighted,
+                new GroupEvaluator(reads, observer, reporter, System::nanoTime, heartbeats::sighted,
                         new Semaphore(LOOKS, true)),
-                new Actor(looks, groupRecords, nodeRecords, settings.namespace(), clock, said),
+                new Actor(api, groupRecords, nodeRecords, settings.namespace(), clock, said),
                 reporter, events, wakeups, fences, api::release, agents);
         operator.register(fences);
         operator.register(new FencingMethodReconciler(api, fencing, events, clock, settings.namespace(),
@@ -210,7 +210,7 @@ public final class QuorateOperator implements AutoCloseable {
      * @throws RuntimeException if the API server cannot be reached, with leader election; close it then
      */
     public void start() {
-        wakeups.tellRecords(looks);
+        wakeups.tellRecords(reads);
         lease.ifPresent(LeaderLeaseMonitor::watch);
         try {
             operator.start();

@@ -44,6 +44,11 @@ public final class Actor {
         this.nodeRecords = nodeRecords;
     }
 
+    /** Returns a copy that reads and writes through another API. */
+    public Actor using(Api other) {
+        return new Actor(other, groupRecords.using(other), nodeRecords.using(other), namespace, clock, agents);
+    }
+
     /**
      * Whether the step was taken. If not, the world has moved on since it was decided: look and decide anew.
      *

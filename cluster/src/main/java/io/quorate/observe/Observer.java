@@ -21,17 +21,21 @@ import io.quorate.core.state.GroupState;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.ObservedPod;
 import io.quorate.core.state.Recorded;
+import io.quorate.observe.capacity.NodeLoads;
 import io.quorate.observe.capacity.RoomReading;
 import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.observe.node.Fences;
 import io.quorate.observe.node.Nodes;
 import io.quorate.observe.policy.Declarations;
+import io.quorate.observe.policy.Expressions;
 import io.quorate.observe.policy.QuorumTable;
 import io.quorate.observe.workload.GateCheck;
 import io.quorate.observe.workload.PodReading;
 import io.quorate.observe.workload.PodTimes;
 import io.quorate.observe.workload.SharedVolumes;
 import io.quorate.observe.workload.WorkloadReading;
+import io.quorate.port.Api;
+import io.quorate.port.ApiReader;
 import io.quorate.port.cache.CachingApi;
 import io.quorate.port.objects.AgentCsiDriver;
 import io.quorate.record.GroupRecords;
@@ -55,23 +59,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads all that is known about one group; at a glance, from what the watches have told. In a look, what a claim or a proof rests on comes from the API server and no cache, and a
- * node's Lease is read once more before its silence counts; only what else there is on a node, and which are about to be
- * rebooted or are named by a Relocation, may be a moment old. Cost: the group's pods and, for each of its M owners, Node,
- * Lease and record; nothing that grows with the cluster.
+ * Reads the complete state of one group. The {@code ReadMode} of the API that is passed to {@link #observe} determines which reads
+ * are live. In a live mode, everything that a claim or a proof rests on comes from the API server, and a node's Lease is read again
+ * before a missed heartbeat counts. Only the other pods on a node, announced reboots, and whether a Relocation names the group may
+ * be slightly stale. The cost is the group's pods plus the Node, Lease and record of each owner; it does not grow with the cluster.
  */
 public final class Observer {
 
-    private final CachingApi api;
     private final Clock clock;
     private final Heartbeats heartbeats;
     private final GroupRecords groupRecords;
     private final NodeRecords nodeRecords;
-    private final WorkloadReading workloads;
     private final GateCheck gates;
-    private final SurroundingsReading surroundings;
-    private final RoomReading rooms;
-    private final RelocationReading requests;
+    private final Expressions readiness = new Expressions(Expressions.Variable.OBJECT);
+    private final NodeLoads loads;
+    private final Predicate<ResourceGroup> relocated;
     private final QuorumTable quorums = new QuorumTable();
     private final PodTimes podTimes;
     private final Set<String> kubelets;
@@ -80,43 +82,42 @@ public final class Observer {
     private final Agents agents;
 
     /**
+     * @param live serves the gate check and the node loads, whose results all groups share
      * @param relocated whether somebody has asked to move a group by hand; else nothing is read about that
      * @param remediations by which object of somebody else a node is to be rebooted or switched off, as last heard
      */
-    public Observer(CachingApi api, Clock clock, Heartbeats heartbeats, GroupRecords groupRecords,
+    public Observer(Api live, Clock clock, Heartbeats heartbeats, GroupRecords groupRecords,
             NodeRecords nodeRecords,
             Set<String> kubelets, Duration downAfter, Predicate<ResourceGroup> relocated,
             Function<String, Optional<String>> remediations, Agents agents) {
         this.agents = agents;
-        this.api = api;
         this.clock = clock;
         this.heartbeats = heartbeats;
         podTimes = new PodTimes(heartbeats);
         this.groupRecords = groupRecords;
         this.nodeRecords = nodeRecords;
-        this.workloads = new WorkloadReading(api);
-        this.gates = new GateCheck(api, heartbeats::asking);
-        this.surroundings = new SurroundingsReading(api);
-        this.rooms = new RoomReading(api, heartbeats::asking, api::asked);
-        this.requests = new RelocationReading(api, relocated);
+        this.gates = new GateCheck(live, heartbeats::asking);
+        this.loads = new NodeLoads(live, heartbeats::asking);
+        this.relocated = relocated;
         this.kubelets = kubelets;
         this.downAfter = downAfter;
         this.remediations = remediations;
     }
 
     /** What is known about a group now; empty if the group is gone, or cannot be read. */
-    public Optional<Observation> observe(String namespace, String name) {
+    public Optional<Observation> observe(CachingApi api, String namespace, String name) {
         var found = api.group(namespace, name).filter(g -> g.getSpec() != null);
         if (found.isEmpty()) {
-            podTimes.timed(namespace + "/" + name, List.of(), clock.instant(), heartbeats.asking(), api.since());
+            podTimes.timed(namespace + "/" + name, List.of(), clock.instant(), heartbeats.asking(), api.observedSince());
             return Optional.empty();
         }
         var group = found.get();
-        var recorded = groupRecords.read(group);
+        var recorded = groupRecords.using(api).read(group);
         var record = recorded.value() instanceof Recorded.Present present ? present.record() : GroupRecord.EMPTY;
-        var pods = pods(group, record);
+        var pods = pods(api, group, record);
         var declared = Declarations.of(group);
-        var made = made(declared, record, pods);
+        var workloads = new WorkloadReading(api);
+        var made = made(api, declared, record, pods);
         var began = clock.instant();
         var asking = heartbeats.asking();
         var aside = made.values().stream().flatMap(m -> m.aside().entrySet().stream())
@@ -124,11 +125,11 @@ public final class Observer {
         var read = new ArrayList<>(pods.stream().map(p -> {
             var why = Optional.ofNullable(aside.get(p.getMetadata().getUid()));
             var one = PodReading.of(p, PodReading.resource(p), declared.uid(), recorded.uid(), kubelets,
-                    why.isEmpty() && stale(p, declared, made), began);
+                    why.isEmpty() && stale(workloads, p, declared, made), began);
             return why.map(one::setAside).orElse(one);
         }).toList());
         var others = new LinkedHashMap<Pod, ObservedPod>();
-        others(declared, pods, made).forEach((pod, resource) -> others.put(pod,
+        others(workloads, declared, pods, made).forEach((pod, resource) -> others.put(pod,
                 PodReading.of(pod, resource, declared.uid(), recorded.uid(), kubelets, false, began)));
         others.values().removeIf(ObservedPod::over);
         others.forEach((pod, seen) -> {
@@ -140,16 +141,16 @@ public final class Observer {
         var doubtful = record.unsettled().stream().map(Instance::podUid).collect(Collectors.toSet());
         var fences = Fences.confirmed(api.nodeFences(), f -> Fences.proves(f, doubtful), api::nodeFence);
         var methods = api.fencingMethods();
-        var seeker = rooms.of(declared,
+        var seeker = new RoomReading(api, loads, api.liveReadsSince()).of(declared,
                 pods.stream().filter(p -> !aside.containsKey(p.getMetadata().getUid())).toList());
         var own = Stream.concat(pods.stream().map(p -> p.getMetadata().getUid()),
                 record.instances().stream().map(Instance::podUid)).collect(Collectors.toSet());
         for (var node : relevant(group, declared, record, read)) {
-            seen.sights.put(node, node(node, Fences.of(node, fences, own), methods, seen, seeker));
+            seen.sights.put(node, node(api, node, Fences.of(node, fences, own), methods, seen, seeker));
         }
         // After the nodes: a stop is not overdue for a silence that has just ended.
-        var sights = podTimes.timed(declared.key(), read, began, asking, api.since());
-        var asked = requests.of(group);
+        var sights = podTimes.timed(declared.key(), read, began, asking, api.observedSince());
+        var asked = new RelocationReading(api, relocated).of(group);
         // A webhook may take its time to say no: it is asked only while nothing is to be done.
         var refusing = Optional.of(namespace).filter(_ -> !read.isEmpty()
                 && read.stream().allMatch(p -> p.ready() || p.aside().isPresent()))
@@ -158,7 +159,7 @@ public final class Observer {
         var state = new GroupState(now, downAfter, declared, shown(group, recorded.value(), pods),
                 readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights,
                 fit(namespace, made, others),
-                surroundings.of(group, declared, record, seen.sights.values(), asked,
+                new SurroundingsReading(api, readiness).of(group, declared, record, seen.sights.values(), asked,
                         testimony(declared.uid(), record, pods), record.mandate().filter(m -> !m.isWithdrawn())
                                 .map(_ -> SharedVolumes.of(api, pods)).orElse(Set.of()),
                         refusing, now));
@@ -189,7 +190,8 @@ public final class Observer {
     }
 
     /** By resource, what makes its pods; where there is none at the moment, what made the last one. */
-    private Map<String, WorkloadReading.Found> made(Declaration declared, GroupRecord record, List<Pod> pods) {
+    private Map<String, WorkloadReading.Found> made(CachingApi api, Declaration declared, GroupRecord record, List<Pod> pods) {
+        var workloads = new WorkloadReading(api);
         return declared.resources().stream().filter(Resource::workload)
                 .collect(Collectors.toMap(Resource::name, r -> {
                     var own = pods.stream()
@@ -198,7 +200,7 @@ public final class Observer {
                     var last = Optional.ofNullable(record.workloads().get(r.name()));
                     return last.isEmpty() && own.isEmpty()
                             ? workloads.first(declared.namespace(), declared.name(), r.name(),
-                                    api.workloads(declared.namespace(), declared.name()))
+                                    api.cachedWorkloads(declared.namespace(), declared.name()))
                             : workloads.of(declared.namespace(), declared.name(), r.name(), own, last,
                                     stopped(record, r.name()), record.finished().containsKey(r.name()));
                 }));
@@ -215,7 +217,7 @@ public final class Observer {
      * While a pod waits at the gate: other pods of its workload, each with its resource. They are of another group, or from
      * before the template named one, and may run.
      */
-    private Map<Pod, String> others(Declaration declared, List<Pod> pods,
+    private Map<Pod, String> others(WorkloadReading workloads, Declaration declared, List<Pod> pods,
             Map<String, WorkloadReading.Found> made) {
         var known = pods.stream().map(p -> p.getMetadata().getUid()).collect(Collectors.toSet());
         var others = new LinkedHashMap<Pod, String>();
@@ -249,7 +251,7 @@ public final class Observer {
     }
 
     /** Pods with the group's label, and those that the record knows though their label is gone. */
-    private List<Pod> pods(ResourceGroup group, GroupRecord record) {
+    private List<Pod> pods(ApiReader api, ResourceGroup group, GroupRecord record) {
         var namespace = group.getMetadata().getNamespace();
         var pods = new ArrayList<>(api.podsWithLabels(namespace,
                 Map.of(Names.GROUP_LABEL, group.getMetadata().getName())));
@@ -264,7 +266,7 @@ public final class Observer {
     }
 
     /** Whether it waits at the gate, and its controller would make another by now: also of another resource. */
-    private boolean stale(Pod pod, Declaration declared, Map<String, WorkloadReading.Found> made) {
+    private boolean stale(WorkloadReading workloads, Pod pod, Declaration declared, Map<String, WorkloadReading.Found> made) {
         var labels = pod.getMetadata().getLabels();
         var revision = labels == null ? null : labels.get("controller-revision-hash");
         return revision != null && PodReading.gated(pod) && Optional.ofNullable(made.get(PodReading.resource(pod)))
@@ -303,22 +305,22 @@ public final class Observer {
                 : new Recorded.Unreadable(String.join("; ", unreadable));
     }
 
-    private ObservedNode node(String name, List<NodeFence> fences, List<FencingMethod> methods, Seen seen,
+    private ObservedNode node(CachingApi api, String name, List<NodeFence> fences, List<FencingMethod> methods, Seen seen,
             RoomReading.Seeker seeker) {
-        if (heartbeats.due(name, api.asked())) {
+        if (heartbeats.due(name, api.liveReadsSince())) {
             var asked = heartbeats.asking();
             api.nodeLease(name).ifPresentOrElse(l -> heartbeats.read(l, asked), () -> heartbeats.missing(name, asked));
         }
         var found = api.node(name);
         found.ifPresent(n -> seen.nodes.put(name, n));
-        var record = record(name, seen);
+        var record = record(api, name, seen);
         var room = found.map(n -> seeker.on(n, record)).orElse(ObservedNode.Room.AMPLE);
-        return Nodes.of(name, found, heartbeats, api.since(), fences, methods, remediations.apply(name), record, room);
+        return Nodes.of(name, found, heartbeats, api.observedSince(), fences, methods, remediations.apply(name), record, room);
     }
 
-    private Optional<NodeRecord> record(String node, Seen seen) {
+    private Optional<NodeRecord> record(Api api, String node, Seen seen) {
         try {
-            var record = nodeRecords.read(node);
+            var record = nodeRecords.using(api).read(node);
             record.version().ifPresent(v -> seen.versions.put(node, v));
             return record.value();
         } catch (UnreadableRecord e) {

@@ -9,7 +9,7 @@ import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.Surroundings.Other;
 import io.quorate.observe.policy.Declarations;
-import io.quorate.port.Api;
+import io.quorate.port.ApiReader;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,9 +24,9 @@ import java.util.stream.Stream;
  */
 final class OtherGroups {
 
-    private final Api api;
+    private final ApiReader api;
 
-    OtherGroups(Api api) {
+    OtherGroups(ApiReader api) {
         this.api = api;
     }
 

@@ -4,7 +4,7 @@ import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.RelocationStatus;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.core.state.Surroundings;
-import io.quorate.port.Api;
+import io.quorate.port.ApiReader;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -18,10 +18,10 @@ final class RelocationReading {
             .<Relocation, Instant>comparing(r -> Instant.parse(r.getMetadata().getCreationTimestamp()))
             .thenComparing(r -> r.getMetadata().getName());
 
-    private final Api api;
+    private final ApiReader api;
     private final Predicate<ResourceGroup> any;
 
-    RelocationReading(Api api, Predicate<ResourceGroup> any) {
+    RelocationReading(ApiReader api, Predicate<ResourceGroup> any) {
         this.api = api;
         this.any = any;
     }

@@ -14,7 +14,7 @@ import io.quorate.core.spec.FailoverPolicy;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.Surroundings.Rival;
 import io.quorate.observe.policy.Declarations;
-import io.quorate.port.Api;
+import io.quorate.port.ApiReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -37,9 +37,9 @@ final class Rivals {
      */
     static final Duration KEPT = Duration.ofMinutes(5);
 
-    private final Api api;
+    private final ApiReader api;
 
-    Rivals(Api api) {
+    Rivals(ApiReader api) {
         this.api = api;
     }
 

@@ -11,7 +11,7 @@ import io.quorate.core.state.Surroundings.Readiness;
 import io.quorate.observe.policy.Declarations;
 import io.quorate.observe.policy.Expressions;
 import io.quorate.observe.workload.ObjectReading;
-import io.quorate.port.Api;
+import io.quorate.port.ApiReader;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -27,8 +27,8 @@ final class SurroundingsReading {
     private final OtherGroups others;
     private final Rivals rivals;
 
-    SurroundingsReading(Api api) {
-        this.objects = new ObjectReading(api);
+    SurroundingsReading(ApiReader api, Expressions readiness) {
+        this.objects = new ObjectReading(api, readiness);
         this.others = new OtherGroups(api);
         this.rivals = new Rivals(api);
     }

@@ -23,17 +23,25 @@ public final class GroupRecords {
 
     private final Api api;
     private final Clock clock;
-    private final LastRead<GroupRecord> last = new LastRead<>();
+    private final LastRead<GroupRecord> last;
 
     public GroupRecords(Api api, Clock clock) {
+        this(api, clock, new LastRead<>());
+    }
+
+    private GroupRecords(Api api, Clock clock, LastRead<GroupRecord> last) {
         this.api = api;
         this.clock = clock;
+        this.last = last;
     }
+
+    /** Returns a copy that reads and writes through another API, and shares the parsed records with this one. */
+    public GroupRecords using(Api other) { return new GroupRecords(other, clock, last); }
 
     /** Name of a group's record. */
     public static String name(String group) { return "quorate-group-" + group; }
 
-    /** As the API server has it; at a glance, as it was told. */
+    /** Reads the group's record. It is as fresh as the reads of this instance's API. */
     public Versioned<Recorded> read(ResourceGroup group) {
         var meta = group.getMetadata();
         var map = api.configMap(meta.getNamespace(), name(meta.getName()));

@@ -13,15 +13,23 @@ public final class NodeRecords {
 
     private final Api api;
     private final String namespace;
-    private final LastRead<NodeRecord> last = new LastRead<>();
+    private final LastRead<NodeRecord> last;
 
     public NodeRecords(Api api, String namespace) {
-        this.api = api;
-        this.namespace = namespace;
+        this(api, namespace, new LastRead<>());
     }
 
+    private NodeRecords(Api api, String namespace, LastRead<NodeRecord> last) {
+        this.api = api;
+        this.namespace = namespace;
+        this.last = last;
+    }
+
+    /** Returns a copy that reads and writes through another API, and shares the parsed records with this one. */
+    public NodeRecords using(Api other) { return new NodeRecords(other, namespace, last); }
+
     /**
-     * As the API server has it; at a glance, as it was told.
+     * Reads the node's record. It is as fresh as the reads of this instance's API.
      *
      * @throws UnreadableRecord if it cannot be understood: the allocations of other groups must not be lost
      */

@@ -37,6 +37,9 @@ public final class Reporter {
         this.events = events;
     }
 
+    /** Returns a copy that writes the status through another API. */
+    public Reporter using(Api other) { return new Reporter(other, clock, events); }
+
     /**
      * Tells what there is to tell; nothing is written if nothing has changed.
      *

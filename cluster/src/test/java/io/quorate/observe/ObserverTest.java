@@ -36,6 +36,8 @@ import io.quorate.fixture.Manifests;
 import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.port.Api;
 import io.quorate.port.cache.CachingApi;
+import io.quorate.port.cache.ReconcileCache;
+import io.quorate.port.cache.SharedReads;
 import io.quorate.port.client.KubernetesApi;
 import io.quorate.record.GroupRecords;
 import io.quorate.record.NodeRecords;
@@ -86,20 +88,22 @@ class ObserverTest {
         }
     }
 
-    private Observer observer(Api asked) {
-        return observer(new CachingApi(asked, () -> FakeInformerCache.of(client), nanoTime::get));
+    private CachingApi caching(Api live, ReconcileCache cache) {
+        return new SharedReads(live, () -> FakeInformerCache.of(client), nanoTime::get).api(cache);
     }
 
-    private Observer observer(CachingApi asked) {
+    private CachingApi livePass() { return caching(api, new ReconcileCache(nanoTime::get)); }
+
+    private Observer observer(Api asked) {
         return new Observer(asked, Clock.systemUTC(), heartbeats, groupRecords, nodeRecords,
                 Set.of("kubelet"), Duration.ofSeconds(20), g -> true, n -> Optional.empty(), Agents.NONE);
     }
 
-    private GroupState observe() { return observer.observe("shop", "db").orElseThrow().state(); }
+    private GroupState observe() { return observer.observe(livePass(), "shop", "db").orElseThrow().state(); }
 
     @Test
     void a_group_that_is_gone_is_not_observed() {
-        assertThat(observer.observe("shop", "other")).isEmpty();
+        assertThat(observer.observe(livePass(), "shop", "other")).isEmpty();
     }
 
     @Test
@@ -108,7 +112,7 @@ class ObserverTest {
                 List.of(), List.of(), List.of());
         nodeRecords.write(Optional.empty(), record);
 
-        var seen = observer.observe("shop", "db").orElseThrow();
+        var seen = observer.observe(livePass(), "shop", "db").orElseThrow();
 
         assertThat(seen.state()).returns(4L, GroupState::shownEpoch).returns(new Recorded.Absent(),
                 GroupState::recorded);
@@ -171,16 +175,19 @@ class ObserverTest {
     @Test
     void a_deletion_that_comes_after_the_boot_was_read_is_not_noted_with_it() {
         pod("db-0", "labels: {quorate.io/group: db}, finalizers: [quorate.io/stop-proof]", "nodeName: w1");
+        var cache = new ReconcileCache(nanoTime::get);
         var late = (Api) Proxy.newProxyInstance(Api.class.getClassLoader(), new Class<?>[]{Api.class},
                 (proxy, method, arguments) -> {
                     var found = method.invoke(api, arguments);
                     if (method.getName().equals("node")) {
                         client.pods().inNamespace("shop").withName("db-0").delete();
+                        // A later read of the pods would now see the deletion.
+                        cache.beginLive();
                     }
                     return found;
                 });
 
-        assertThat(observer(late).observe("shop", "db").orElseThrow().state().pods()).singleElement()
+        assertThat(observer.observe(caching(late, cache), "shop", "db").orElseThrow().state().pods()).singleElement()
                 .returns(false, ObservedPod::deleted);
         assertThat(observe().pods()).singleElement().returns(true, ObservedPod::deleted);
     }
@@ -210,11 +217,10 @@ class ObserverTest {
         var told = FakeInformerCache.of(client);
         client.resources(NodeFence.class).delete();
         fence("'False', reason: Contradicted");
-        var asked = new CachingApi(api, () -> told, nanoTime::get);
-        var look = asked.begin();
-        look.lookAtNews();
+        var cache = new ReconcileCache(nanoTime::get);
+        cache.beginLiveAfterEvent();
 
-        var seen = asked.within(look, () -> observer(asked).observe("shop", "db")).orElseThrow();
+        var seen = observer.observe(new SharedReads(api, () -> told, nanoTime::get).api(cache), "shop", "db").orElseThrow();
 
         assertThat(seen.state().node("w1").fences()).extracting(ObservedFence::state)
                 .containsExactly(ObservedFence.State.CONTRADICTED);

@@ -11,7 +11,9 @@ import io.quorate.core.step.Step;
 import io.quorate.observe.Observation;
 import io.quorate.observe.Observer;
 import io.quorate.port.cache.CachingApi;
+import io.quorate.port.cache.ReadMode;
 import io.quorate.port.cache.ReconcileCache;
+import io.quorate.port.cache.SharedReads;
 import io.quorate.report.Reporter;
 import java.time.Duration;
 import java.util.Map;
@@ -23,226 +25,240 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Looks at groups, and decides. A group that rests gets a glance first, at what the watches have told: mostly nothing is to
- * be done or told, and it costs no request. Whatever is done or told follows from a look, which asks the API server.
+ * Computes a group's plan, and chooses the {@link ReadMode} for it.
+ *
+ * <p>
+ * An idle group is planned from the informer caches first, which usually takes no API request. Only two kinds of write may follow
+ * from such a plan: recording that the group has started, and a status update, except one that reports a suspension. Every other
+ * plan is discarded and computed again from live reads.
  */
 public final class GroupEvaluator {
 
-    /** The longest time without a look at what nobody watches; the framework's interval. */
-    static final Duration MOST = Duration.ofMinutes(5);
-    private static final Duration PASSING = Duration.ofSeconds(1);
-    /** A kubelet renews its Lease each 10 s; where much begins at once, one or two come late. */
-    private static final Duration HEARD = Duration.ofSeconds(30);
-    private static final Timer PLAN = Timer.builder("quorate.plan").description("What it takes to decide")
+    /** The longest time between two reads of objects that have no informer. Equals JOSDK's maximum reconciliation interval. */
+    static final Duration RESYNC_INTERVAL = Duration.ofMinutes(5);
+    /** How long after a step the status of a group that is not ready counts as transient. */
+    private static final Duration TRANSIENT_STATUS_WINDOW = Duration.ofSeconds(1);
+    /** How long the first heartbeat of a node may take. A kubelet renews its Lease every 10 s; under load one or two are late. */
+    private static final Duration FIRST_HEARTBEAT_TIMEOUT = Duration.ofSeconds(30);
+    private static final Timer PLAN_TIMER = Timer.builder("quorate.plan")
+            .description("Time taken to compute one plan for a group, excluding API requests.")
             .register(Metrics.globalRegistry);
 
-    private final CachingApi api;
+    private final SharedReads reads;
     private final Observer observer;
     private final Reporter reporter;
     private final LongSupplier nanoTime;
-    private final Supplier<Duration> sighted;
-    private final Semaphore turns;
-    private final Map<String, Group> groups = new ConcurrentHashMap<>();
+    private final Supplier<Duration> connectedFor;
+    private final Semaphore livePassPermits;
+    private final Map<String, TrackedGroup> groups = new ConcurrentHashMap<>();
 
     /**
-     * What was seen of a group, and what follows from it.
+     * A plan, and the observation that it was computed from.
      *
-     * @param glanced whether it rests on what the watches have told
-     * @param asked whether it rests on nothing that a watch has told, not even of fences
+     * @param api made the observation. Apply the plan's steps and write the status through it, so that the next plan sees them.
      */
-    public record Decision(Observation seen, Plan plan, boolean glanced, boolean asked) {}
+    public record Decision(Observation observation, Plan plan, CachingApi api) {
 
-    /** What is known of one group. */
-    private static final class Group {
-        private final ReconcileCache answers;
-        /** When it is to be looked at again though nothing has been heard of it. */
-        private long due;
-        /** Whether it waits for something: that is looked for, as a watch may have fallen silent. */
-        private boolean waits;
-        /** When something was done for it last. */
-        private OptionalLong stepped = OptionalLong.empty();
-        /** Whether only the framework's interval brings the next look. */
-        private boolean idle;
-        /** Whether it has its turn to be looked at. */
-        private boolean turn;
+        /** Returns the mode in which the observation was read. */
+        public ReadMode mode() { return api.mode(); }
+    }
 
-        private Group(ReconcileCache answers) {
-            this.answers = answers;
+    /** Determines how a group is read once its requeue time has come. */
+    private enum Requeue {
+        /** The plan asked for no requeue. A cached pass may reuse reads that are up to a resync interval old. */
+        PERIODIC,
+        /** The group is ready and its plan asked for a requeue. A cached pass reads all unwatched objects again. */
+        TIMER,
+        /** The group is not ready and waits for something. It gets a live pass, because a watch may have stalled. */
+        WAITING
+    }
+
+    /** The state that is kept for a group between reconciliations. */
+    private static final class TrackedGroup {
+        private final ReconcileCache cache;
+        /** When the group must be read again even if no event arrives, on the monotonic clock. */
+        private long requeueAt;
+        private Requeue requeue = Requeue.TIMER;
+        private OptionalLong lastStepAt = OptionalLong.empty();
+        private boolean holdsPermit;
+
+        private TrackedGroup(ReconcileCache cache) {
+            this.cache = cache;
         }
     }
 
     /**
      * @param nanoTime the operator's monotonic clock
-     * @param sighted for how long it can hear of nodes
-     * @param turns to begin with a look. Who goes on with one waits for none: of many groups that lose their node, the first
-     *            are ready while the last wait
+     * @param connectedFor how long the operator has been able to receive heartbeats
+     * @param livePassPermits limits how many groups begin a live pass at once. Resuming a pass needs no permit, so when many groups
+     *            lose their node, the first ones finish their failover while the last ones still wait.
      */
-    public GroupEvaluator(CachingApi api, Observer observer, Reporter reporter, LongSupplier nanoTime,
-            Supplier<Duration> sighted, Semaphore turns) {
-        this.turns = turns;
-        this.sighted = sighted;
-        this.api = api;
+    public GroupEvaluator(SharedReads reads, Observer observer, Reporter reporter, LongSupplier nanoTime,
+            Supplier<Duration> connectedFor, Semaphore livePassPermits) {
+        this.reads = reads;
         this.observer = observer;
         this.reporter = reporter;
         this.nanoTime = nanoTime;
+        this.connectedFor = connectedFor;
+        this.livePassPermits = livePassPermits;
     }
 
-    /** Does something for a group, knowing what was answered in the look that it follows from. */
-    public <T> T within(String namespace, String name, Supplier<T> work) {
-        var group = group(namespace, name);
+    /** Runs work that calls {@link #evaluate} for a group, and then releases the live pass permit if the group acquired one. */
+    public <T> T reconcile(String namespace, String name, Supplier<T> work) {
+        var group = tracked(namespace, name);
         try {
-            return api.within(group.answers, work);
+            return work.get();
         } finally {
-            if (group.turn) {
-                group.turn = false;
-                turns.release();
+            if (group.holdsPermit) {
+                group.holdsPermit = false;
+                livePassPermits.release();
             }
         }
     }
 
-    /** Waits for the group's turn. */
-    private void begin(Group group) {
-        if (!group.turn && (turns.hasQueuedThreads() || !turns.tryAcquire())) {
-            turns.acquireUninterruptibly();
-            // What was asked for before is old by now.
-            group.answers.glance();
+    /** Computes the group's next plan; call it inside {@link #reconcile}. Empty if the group is deleted or cannot be decoded. */
+    public Optional<Decision> evaluate(String namespace, String name) {
+        var group = tracked(namespace, name);
+        if (group.cache.mode().isCached()) {
+            group.cache.beginCachedPass();
+            var overdue = group.requeue == Requeue.WAITING && isDue(group);
+            var cached = overdue || reads.isNewGroup(namespace, name)
+                    ? Optional.<Decision>empty()
+                    : evaluateCached(group, namespace, name);
+            if (cached.isPresent()) {
+                return cached;
+            }
+            if (overdue) {
+                acquirePermit(group);
+                group.cache.beginLive();
+            } else if (!group.cache.tryResumeLive(reads::hasChanged)) {
+                acquirePermit(group);
+                group.cache.beginLiveAfterEvent();
+            }
+        } else if (group.cache.isLivePassExpired()) {
+            acquirePermit(group);
+            group.cache.beginLive();
         }
-        group.turn = true;
+        return evaluateLive(group, namespace, name);
     }
 
-    private Group group(String namespace, String name) {
-        return groups.computeIfAbsent(namespace + "/" + name, _ -> {
-            // After a start of the operator most groups rest.
-            var group = new Group(api.begin());
-            group.answers.rest(false);
-            group.due = nanoTime.getAsLong() + MOST.toNanos();
-            return group;
-        });
-    }
-
-    /** What is to be done for a group now, or that nothing is; empty if it is gone, or cannot be read. */
-    public Optional<Decision> next(String namespace, String name) {
-        var group = group(namespace, name);
-        return api.within(group.answers, () -> {
-            if (group.answers.glances()) {
-                group.answers.glance();
-                var overdue = group.waits && due(group);
-                var glanced = overdue || api.unseen(namespace, name)
-                        ? Optional.<Decision>empty()
-                        : glance(group, namespace, name);
-                if (glanced.isPresent()) {
-                    return glanced;
-                }
-                if (overdue) {
-                    begin(group);
-                    group.answers.look();
-                } else if (!api.goOn()) {
-                    begin(group);
-                    group.answers.lookAtNews();
-                }
-            } else if (group.answers.old()) {
-                begin(group);
-                group.answers.look();
-            }
-            var decided = decide(namespace, name);
-            if (decided.isEmpty()) {
-                forget(namespace, name);
-            }
-            decided.filter(d -> d.plan().steps().isEmpty()).ifPresent(d -> {
-                group.answers.rest(!ready(d.plan()));
-                rest(group, d.plan(), nanoTime.getAsLong() + MOST.toNanos());
-            });
-            return decided;
-        });
-    }
-
-    private Optional<Decision> glance(Group group, String namespace, String name) {
-        var due = due(group);
+    /** Returns a plan from the informer caches, or empty if the group needs a live pass. */
+    private Optional<Decision> evaluateCached(TrackedGroup group, String namespace, String name) {
+        var due = isDue(group);
         if (due) {
-            group.answers.forget(group.idle ? MOST : Duration.ZERO);
+            group.cache.resync(group.requeue == Requeue.PERIODIC ? RESYNC_INTERVAL : Duration.ZERO);
         }
-        var decided = decide(namespace, name).filter(this::harmless);
-        decided.ifPresent(d -> rest(group, d.plan(), due ? nanoTime.getAsLong() + MOST.toNanos() : group.due));
-        return decided;
+        var decision = decide(reads.api(group.cache), namespace, name).filter(this::isSafeOnStaleData);
+        decision.ifPresent(d -> scheduleRequeue(group, d.plan(), due ? nextResync() : group.requeueAt));
+        return decision;
+    }
+
+    private Optional<Decision> evaluateLive(TrackedGroup group, String namespace, String name) {
+        var decision = decide(reads.api(group.cache), namespace, name);
+        if (decision.isEmpty()) {
+            forget(namespace, name);
+        }
+        decision.map(Decision::plan).filter(plan -> plan.steps().isEmpty()).ifPresent(plan -> {
+            group.cache.endLive(!isReady(plan));
+            scheduleRequeue(group, plan, nextResync());
+        });
+        return decision;
+    }
+
+    private Optional<Decision> decide(CachingApi api, String namespace, String name) {
+        return observer.observe(api, namespace, name).map(
+                observation -> new Decision(observation, PLAN_TIMER.record(() -> Planner.plan(observation.state())), api));
     }
 
     /**
-     * Whether it may follow from a glance: that a pod has become ready, and what is told of the group. Both are written only if
-     * nobody else has written since.
+     * Returns whether a plan from the informer caches may be used. It may record that the group has started, and update the
+     * status. Both writes are conditional on the resourceVersion that was read. It may not release the group, or write a status
+     * that reports the group as suspended.
      */
-    private boolean harmless(Decision decision) {
+    private boolean isSafeOnStaleData(Decision decision) {
         var plan = decision.plan();
         return !plan.released()
                 && plan.steps().stream().allMatch(s -> s instanceof Step.WriteRecord w && w.change() == Change.Started)
                 && (plan.report().condition("Suspended").answer() != Report.Answer.TRUE
-                        || reporter.told(plan.report(), decision.seen()));
+                        || reporter.told(plan.report(), decision.observation()));
     }
 
-    private boolean due(Group group) {
-        return nanoTime.getAsLong() - group.due >= 0;
+    private void acquirePermit(TrackedGroup group) {
+        if (!group.holdsPermit && (livePassPermits.hasQueuedThreads() || !livePassPermits.tryAcquire())) {
+            livePassPermits.acquireUninterruptibly();
+            // The results of the cached pass became stale during the wait.
+            group.cache.beginCachedPass();
+        }
+        group.holdsPermit = true;
     }
 
-    private Optional<Decision> decide(String namespace, String name) {
-        return observer.observe(namespace, name)
-                .map(seen -> new Decision(seen, PLAN.record(() -> Planner.plan(seen.state())),
-                        api.glances(), api.asks()));
+    private TrackedGroup tracked(String namespace, String name) {
+        return groups.computeIfAbsent(namespace + "/" + name, _ -> {
+            // Most groups are idle when the operator starts, so the first pass is a cached one.
+            var group = new TrackedGroup(new ReconcileCache(nanoTime));
+            group.cache.endLive(false);
+            group.requeueAt = nextResync();
+            return group;
+        });
     }
 
-    /** @param latest time of the next look: what is heard meanwhile must not put it off for ever */
-    private void rest(Group group, Plan plan, long latest) {
-        var asked = nanoTime.getAsLong() + plan.lookAgain().orElse(MOST).toNanos();
-        group.due = asked - latest < 0 ? asked : latest;
-        group.idle = plan.lookAgain().isEmpty();
-        group.waits = plan.lookAgain().isPresent() && !ready(plan);
+    /** @param deadline the latest requeue time, so that a stream of events cannot postpone the requeue forever */
+    private void scheduleRequeue(TrackedGroup group, Plan plan, long deadline) {
+        var requested = nanoTime.getAsLong() + plan.lookAgain().orElse(RESYNC_INTERVAL).toNanos();
+        group.requeueAt = requested - deadline < 0 ? requested : deadline;
+        if (plan.lookAgain().isEmpty()) {
+            group.requeue = Requeue.PERIODIC;
+        } else {
+            group.requeue = isReady(plan) ? Requeue.TIMER : Requeue.WAITING;
+        }
     }
 
-    private static boolean ready(Plan plan) {
-        return plan.report().condition("Ready").answer() == Report.Answer.TRUE;
+    private long nextResync() { return nanoTime.getAsLong() + RESYNC_INTERVAL.toNanos(); }
+
+    private boolean isDue(TrackedGroup group) { return nanoTime.getAsLong() - group.requeueAt >= 0; }
+
+    private static boolean isReady(Plan plan) { return plan.report().condition("Ready").answer() == Report.Answer.TRUE; }
+
+    /** Returns whether a live pass is in progress that the next {@link #evaluate} continues. */
+    public boolean isInLivePass(String namespace, String name) {
+        var cache = tracked(namespace, name).cache;
+        return !cache.mode().isCached() && !cache.isLivePassExpired();
     }
 
-    /** Whether the next decision follows from a look that is still to begin. */
-    public boolean anew(String namespace, String name) {
-        var answers = group(namespace, name).answers;
-        return answers.glances() || answers.old();
-    }
-
-    /**
-     * A step did not fit any more: the world has moved on, and a look follows. Where groups race for one node's record, only
-     * that is read again.
-     */
-    public void overtaken(String namespace, String name, Step step) {
+    /** Begins a new live pass after a step met a conflict. After a conflict on a node record, only that record is read again. */
+    public void onConflict(String namespace, String name, Step step) {
         if (!(step instanceof Step.WriteNodeRecord)) {
-            group(namespace, name).answers.look();
+            tracked(namespace, name).cache.beginLive();
         }
     }
 
-    /** Something was done for a group. */
-    public void stepped(ResourceGroup group) {
+    /** Notes the time of a successful step, for {@link #statusDelay}. */
+    public void onStepApplied(ResourceGroup group) {
         var meta = group.getMetadata();
-        group(meta.getNamespace(), meta.getName()).stepped = OptionalLong.of(nanoTime.getAsLong());
+        tracked(meta.getNamespace(), meta.getName()).lastStepAt = OptionalLong.of(nanoTime.getAsLong());
     }
 
     /**
-     * Whether how it stands is likely to pass, and is told to nobody: something was done just now, or not all nodes have been
-     * heard of yet. That a group is not ready any more is told at once. Returns when to look again.
+     * Returns how long to postpone a status update that is probably transient, or empty to write it now. A status is transient
+     * just after a step, and while the first heartbeat of an owner is outstanding. A change of readiness is never postponed.
      */
-    public Optional<Duration> passing(Decision decision) {
-        var group = decision.seen().group();
-        var blind = HEARD.minus(sighted.get());
-        if (blind.isPositive() && ready(decision.plan()) == Reporter.saysReady(group)
-                && decision.seen().state().declared().nodes().stream()
-                        .anyMatch(n -> decision.seen().state().standing(n).unseen())) {
-            return Optional.of(blind);
+    public Optional<Duration> statusDelay(Decision decision) {
+        var group = decision.observation().group();
+        var state = decision.observation().state();
+        var heartbeatWait = FIRST_HEARTBEAT_TIMEOUT.minus(connectedFor.get());
+        if (heartbeatWait.isPositive() && isReady(decision.plan()) == Reporter.saysReady(group)
+                && state.declared().nodes().stream().anyMatch(n -> state.standing(n).unseen())) {
+            return Optional.of(heartbeatWait);
         }
         var meta = group.getMetadata();
-        var stepped = group(meta.getNamespace(), meta.getName()).stepped;
-        return stepped.isEmpty() || ready(decision.plan()) || Reporter.saysReady(group)
+        var lastStepAt = tracked(meta.getNamespace(), meta.getName()).lastStepAt;
+        return lastStepAt.isEmpty() || isReady(decision.plan()) || Reporter.saysReady(group)
                 ? Optional.empty()
-                : Optional.of(PASSING.minusNanos(nanoTime.getAsLong() - stepped.getAsLong()))
+                : Optional.of(TRANSIENT_STATUS_WINDOW.minusNanos(nanoTime.getAsLong() - lastStepAt.getAsLong()))
                         .filter(Duration::isPositive);
     }
 
-    /** The group is gone. */
+    /** Drops the state of a deleted group. */
     public void forget(String namespace, String name) {
         groups.remove(namespace + "/" + name);
     }

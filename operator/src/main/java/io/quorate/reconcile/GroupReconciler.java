@@ -18,9 +18,10 @@ import io.quorate.core.Plan;
 import io.quorate.core.report.Report;
 import io.quorate.core.state.Recorded;
 import io.quorate.core.step.Step;
-import io.quorate.observe.Observation;
 import io.quorate.port.ApiException;
+import io.quorate.port.cache.ReadMode;
 import io.quorate.port.objects.Unreadable;
+import io.quorate.reconcile.GroupEvaluator.Decision;
 import io.quorate.report.Events;
 import io.quorate.report.Reporter;
 import io.quorate.watch.Wakeups;
@@ -101,25 +102,25 @@ public final class GroupReconciler implements Reconciler<ResourceGroup>, Cleaner
 
     /** One that would sleep for days is looked at as often as the others: not all that matters is watched. */
     private static Optional<Duration> again(Optional<Plan> plan) {
-        return plan.map(Plan::lookAgain).orElse(Optional.of(SOON)).filter(d -> d.compareTo(GroupEvaluator.MOST) < 0);
+        return plan.map(Plan::lookAgain).orElse(Optional.of(SOON)).filter(d -> d.compareTo(GroupEvaluator.RESYNC_INTERVAL) < 0);
     }
 
     /** The last plan, in which nothing was left to do; empty if there was more to do than fits in one go. */
     private Optional<Plan> run(ResourceGroup group, Context<ResourceGroup> context) {
         var meta = group.getMetadata();
         var failing = context.getRetryInfo().filter(r -> r.getAttemptCount() >= OFTEN).isPresent();
-        return Retried.telling(group, () -> looks.within(meta.getNamespace(), meta.getName(),
+        return Retried.telling(group, () -> looks.reconcile(meta.getNamespace(), meta.getName(),
                 () -> rounds(meta.getNamespace(), meta.getName(), failing)));
     }
 
     /** @param failing whether it has failed several times in a row */
     private Optional<Plan> rounds(String namespace, String name, boolean failing) {
         for (int round = 0; round < ROUNDS; round++) {
-            var decided = looks.next(namespace, name);
+            var decided = looks.evaluate(namespace, name);
             if (decided.isEmpty()) {
                 return Optional.empty();
             }
-            var seen = decided.get().seen();
+            var seen = decided.get().observation();
             var plan = decided.get().plan();
             if (seen.state().recorded() instanceof Recorded.Present(var record, var _)) {
                 agents.ifPresent(b -> b.updateGroup(seen.state().declared(), record));
@@ -127,39 +128,40 @@ public final class GroupReconciler implements Reconciler<ResourceGroup>, Cleaner
             if (plan.steps().isEmpty()) {
                 var awaited = plan.report().fences();
                 fences.waits(namespace + "/" + name, awaited);
-                var passing = looks.passing(decided.get());
-                var told = plan.released() || passing.isPresent() || report(plan.report(), seen);
-                if (!decided.get().glanced()) {
+                var passing = looks.statusDelay(decided.get());
+                var told = plan.released() || passing.isPresent() || report(plan.report(), decided.get());
+                if (!decided.get().mode().isCached()) {
                     // Their own events may never come: who waits for a fence looks after it.
-                    awaited.forEach(decided.get().asked() ? fences::look : fences::lookIfTold);
+                    awaited.forEach(decided.get().mode() == ReadMode.LIVE ? fences::look : fences::lookIfTold);
                 }
                 return told ? Optional.of(passing.map(plan::within).orElse(plan)) : Optional.empty();
             }
-            act(plan, seen, failing);
+            act(decided.get(), failing);
         }
         return Optional.empty();
     }
 
     /** In order; the first that no longer fits ends the round. */
-    private void act(Plan plan, Observation seen, boolean failing) {
-        for (var step : plan.steps()) {
-            if (!take(step, plan, seen, failing)) {
+    private void act(Decision decision, boolean failing) {
+        var seen = decision.observation();
+        for (var step : decision.plan().steps()) {
+            if (!take(step, decision, failing)) {
                 var meta = seen.group().getMetadata();
                 LOG.debug("{}: {} no longer fits", meta.getName(), step.getClass().getSimpleName());
-                looks.overtaken(meta.getNamespace(), meta.getName(), step);
+                looks.onConflict(meta.getNamespace(), meta.getName(), step);
                 return;
             }
-            looks.stepped(seen.group());
+            looks.onStepApplied(seen.group());
             tell(step, seen.group());
         }
     }
 
-    private boolean take(Step step, Plan plan, Observation seen, boolean failing) {
+    private boolean take(Step step, Decision decision, boolean failing) {
         try {
-            return actor.take(step, seen);
+            return actor.using(decision.api()).take(step, decision.observation());
         } catch (ApiException e) {
             if (e.refused() || failing) {
-                report(Reporter.refused(plan.report(), e.getMessage()), seen);
+                report(Reporter.refused(decision.plan().report(), e.getMessage()), decision);
             }
             throw e;
         }
@@ -181,9 +183,10 @@ public final class GroupReconciler implements Reconciler<ResourceGroup>, Cleaner
         }
     }
 
-    private boolean report(Report report, Observation seen) {
+    private boolean report(Report report, Decision decision) {
+        var seen = decision.observation();
         try {
-            if (reporter.tell(report, seen)) {
+            if (reporter.using(decision.api()).tell(report, seen)) {
                 wakeups.neighbours(seen.group());
             }
             return true;

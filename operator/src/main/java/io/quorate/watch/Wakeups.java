@@ -34,7 +34,7 @@ import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.observe.heartbeat.Silence;
 import io.quorate.observe.node.Fences;
 import io.quorate.port.InformerCache;
-import io.quorate.port.cache.CachingApi;
+import io.quorate.port.cache.SharedReads;
 import io.quorate.record.ClusterRecords;
 import io.quorate.report.Events;
 import java.time.Duration;
@@ -308,18 +308,18 @@ public final class Wakeups implements AutoCloseable {
     }
 
     /** Begins to listen to node records, which wake nobody: each glance rests on them. */
-    public void tellRecords(CachingApi api) {
+    public void tellRecords(SharedReads reads) {
         nodeRecords.set(listen(
                 client.configMaps().inNamespace(settings.namespace()).withLabel(Names.RECORD_LABEL, "node"),
                 new ResourceEventHandler<>() {
                     @Override
-                    public void onAdd(ConfigMap record) { api.told(record); }
+                    public void onAdd(ConfigMap record) { reads.onNodeRecordUpdated(record); }
 
                     @Override
-                    public void onUpdate(ConfigMap before, ConfigMap record) { api.told(record); }
+                    public void onUpdate(ConfigMap before, ConfigMap record) { reads.onNodeRecordUpdated(record); }
 
                     @Override
-                    public void onDelete(ConfigMap record, boolean unknown) { api.gone(record); }
+                    public void onDelete(ConfigMap record, boolean unknown) { reads.onNodeRecordDeleted(record); }
                 }));
     }
 

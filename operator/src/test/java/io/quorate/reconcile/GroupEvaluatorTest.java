@@ -13,7 +13,8 @@ import io.quorate.fixture.FakeInformerCache;
 import io.quorate.fixture.Manifests;
 import io.quorate.observe.Observer;
 import io.quorate.observe.heartbeat.Heartbeats;
-import io.quorate.port.cache.CachingApi;
+import io.quorate.port.cache.ReadMode;
+import io.quorate.port.cache.SharedReads;
 import io.quorate.port.client.KubernetesApi;
 import io.quorate.record.GroupRecords;
 import io.quorate.record.NodeRecords;
@@ -21,7 +22,6 @@ import io.quorate.report.Events;
 import io.quorate.report.Reporter;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +31,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A group that has no pod yet, and waits for one. */
+/** The fixture is a group with one owner that waits for its first pod. */
 @EnableKubernetesMockClient(crud = true, https = false)
 class GroupEvaluatorTest {
 
@@ -42,25 +42,25 @@ class GroupEvaluatorTest {
 
     private final AtomicLong nanoTime = new AtomicLong();
     private final Heartbeats heartbeats = new Heartbeats(nanoTime::get, DOWN_AFTER, Duration.ZERO);
-    private final FakeInformerCache told = new FakeInformerCache();
-    private final Semaphore turns = new Semaphore(1);
+    private final FakeInformerCache informers = new FakeInformerCache();
+    private final Semaphore permits = new Semaphore(1);
     private boolean relocated;
-    private GroupEvaluator looks;
+    private GroupEvaluator evaluator;
     private Actor actor;
     private Reporter reporter;
 
     @BeforeEach
-    void at_rest() {
+    void create_idle_group() {
         var clock = Clock.systemUTC();
-        var plain = new KubernetesApi(client, "quorate-system");
-        var api = new CachingApi(plain, () -> told, nanoTime::get);
+        var api = new KubernetesApi(client, "quorate-system");
+        var reads = new SharedReads(api, () -> informers, nanoTime::get);
         var groupRecords = new GroupRecords(api, clock);
         var nodeRecords = new NodeRecords(api, "quorate-system");
         var observer = new Observer(api, clock, heartbeats,
                 groupRecords, nodeRecords, Set.of("kubelet"), DOWN_AFTER, g -> relocated,
                 n -> Optional.empty(), Agents.NONE);
-        reporter = new Reporter(api, clock, new Events(plain, clock));
-        looks = new GroupEvaluator(api, observer, reporter, nanoTime::get, heartbeats::sighted, turns);
+        reporter = new Reporter(api, clock, new Events(api, clock));
+        evaluator = new GroupEvaluator(reads, observer, reporter, nanoTime::get, heartbeats::sighted, permits);
         actor = new Actor(api, groupRecords, nodeRecords, "quorate-system", clock, Agents.NONE);
         client.resource(group()).create();
         client.resource("""
@@ -70,9 +70,9 @@ class GroupEvaluatorTest {
                 spec: {}
                 status: {conditions: [{type: Ready, status: 'True'}], nodeInfo: {bootID: boot-1}}
                 """).create();
-        settle();
-        told.hear(client);
-        settle();
+        reconcileUntilIdle();
+        informers.hear(client);
+        reconcileUntilIdle();
     }
 
     private static ResourceGroup group() {
@@ -84,78 +84,78 @@ class GroupEvaluatorTest {
                 """, ResourceGroup.class);
     }
 
-    private Optional<GroupEvaluator.Decision> next() {
-        return looks.within("shop", "db", () -> looks.next("shop", "db"));
+    private Optional<GroupEvaluator.Decision> evaluate() {
+        return evaluator.reconcile("shop", "db", () -> evaluator.evaluate("shop", "db"));
     }
 
-    /** Does what is to be done, until nothing is. */
-    private void settle() {
+    /** Applies steps until none is left, and then writes the status. */
+    private void reconcileUntilIdle() {
         for (var left = 10;; left--) {
-            var decision = next().orElseThrow();
-            assertThat(left).as(() -> "still to do: " + decision.plan().steps()).isPositive();
+            var decision = evaluate().orElseThrow();
+            assertThat(left).as(() -> "remaining steps:  " + decision.plan().steps()).isPositive();
             if (decision.plan().steps().isEmpty()) {
-                looks.within("shop", "db", () -> reporter.tell(decision.plan().report(), decision.seen()));
+                reporter.using(decision.api()).tell(decision.plan().report(), decision.observation());
                 return;
             }
             decision.plan().steps().forEach(
-                    s -> assertThat(looks.within("shop", "db", () -> actor.take(s, decision.seen()))).isTrue());
+                    s -> assertThat(actor.using(decision.api()).take(s, decision.observation())).isTrue());
         }
     }
 
-    private void pass(int seconds) {
+    private void advanceSeconds(int seconds) {
         for (var left = seconds; left > 0; left--) {
             nanoTime.addAndGet(Duration.ofSeconds(1).toNanos());
             heartbeats.contact();
         }
     }
 
-    private boolean glanced() { return next().orElseThrow().glanced(); }
+    private boolean isCachedPass() { return evaluate().orElseThrow().mode().isCached(); }
 
     @Test
-    void a_group_that_rests_costs_no_request() {
+    void an_idle_group_needs_no_request() {
         var before = server.getRequestCount();
-        assertThat(glanced()).isTrue();
+        assertThat(isCachedPass()).isTrue();
         assertThat(server.getRequestCount()).isEqualTo(before);
     }
 
-    /** Of a hundred groups that lose their node the first are ready while the last still wait. */
+    /** When a hundred groups lose their node, the first ones must finish their failover while the last ones still wait. */
     @Test
-    void only_who_begins_with_a_look_waits_for_its_turn() throws InterruptedException {
-        turns.acquire();
-        assertThat(glanced()).isTrue();
+    void only_a_new_live_pass_waits_for_a_permit() throws InterruptedException {
+        permits.acquire();
+        assertThat(isCachedPass()).isTrue();
         pod("db-0");
-        told.hear(client);
-        assertThat(glanced()).as("it goes on").isFalse();
+        informers.hear(client);
+        assertThat(isCachedPass()).as("the live pass is resumed without a permit").isFalse();
 
-        pass(3);
-        var begins = CompletableFuture.supplyAsync(this::glanced);
-        Awaitility.await().until(turns::hasQueuedThreads);
-        turns.release();
+        advanceSeconds(3);
+        var newPass = CompletableFuture.supplyAsync(this::isCachedPass);
+        Awaitility.await().until(permits::hasQueuedThreads);
+        permits.release();
 
-        assertThat(begins.join()).isFalse();
-        assertThat(turns.availablePermits()).as("the next may begin").isEqualTo(1);
+        assertThat(newPass.join()).isFalse();
+        assertThat(permits.availablePermits()).as("the permit is released").isEqualTo(1);
     }
 
-    /** What nobody watches is known from the last look; of the rest nothing is. */
+    /** A cached pass reuses earlier results only for kinds that have no informer. */
     @Test
-    void a_request_to_move_the_group_is_read_at_each_glance() {
+    void relocations_are_listed_in_every_cached_pass() {
         relocated = true;
-        for (var glance = 0; glance < 2; glance++) {
+        for (var i = 0; i < 2; i++) {
             var before = server.getRequestCount();
-            assertThat(glanced()).isTrue();
+            assertThat(isCachedPass()).isTrue();
             assertThat(server.getRequestCount() - before).isEqualTo(1);
         }
     }
 
     @Test
-    void something_is_done_only_after_a_look() {
+    void steps_are_planned_from_live_reads() {
         pod("db-0");
-        told.hear(client);
+        informers.hear(client);
 
-        var decision = next().orElseThrow();
+        var decision = evaluate().orElseThrow();
 
         assertThat(decision.plan().steps()).isNotEmpty();
-        assertThat(decision.glanced()).isFalse();
+        assertThat(decision.mode().isCached()).isFalse();
     }
 
     private void pod(String name) {
@@ -168,74 +168,100 @@ class GroupEvaluatorTest {
                 """.formatted(name)).create();
     }
 
-    /** Its node is silent, and that is known. */
-    private void suspended() {
-        pass(13);
-        settle();
-        told.hear(client);
-        assertThat(glanced()).isTrue();
+    /** Lets the owner miss its heartbeats until the status reports the suspension. */
+    private void suspend() {
+        advanceSeconds(13);
+        reconcileUntilIdle();
+        informers.hear(client);
+        assertThat(isCachedPass()).isTrue();
     }
 
     @Test
-    void who_waits_is_looked_at_in_time_whatever_is_heard_meanwhile() {
-        suspended();
-        pass(14);
-        assertThat(glanced()).isTrue();
-        pass(1);
-        assertThat(glanced()).isFalse();
+    void events_do_not_postpone_the_live_pass_of_a_waiting_group() {
+        suspend();
+        advanceSeconds(14);
+        assertThat(isCachedPass()).isTrue();
+        advanceSeconds(1);
+        assertThat(isCachedPass()).isFalse();
     }
 
     @Test
-    void a_group_is_said_to_be_suspended_only_after_a_look() {
-        suspended();
+    void a_suspension_is_reported_only_from_live_reads() {
+        suspend();
         client.resources(ResourceGroup.class).inNamespace("shop").withName("db").editStatus(g -> {
             g.setStatus(g.getStatus().withConditions(
                     g.getStatus().conditions().stream().filter(c -> !c.getType().equals("Suspended")).toList()));
             return g;
         });
-        told.hear(client);
+        informers.hear(client);
 
-        assertThat(next().orElseThrow()).returns(false, GroupEvaluator.Decision::glanced)
+        assertThat(evaluate().orElseThrow()).returns(false, d -> d.mode().isCached())
                 .satisfies(d -> assertThat(d.plan().report().condition("Suspended").answer())
                         .isEqualTo(Report.Answer.TRUE));
     }
 
-    /** Its node renews its Lease only once in a while. */
+    /** The first heartbeat of a node takes several seconds to arrive. */
     @Test
-    void an_operator_that_has_just_started_does_not_call_itself_blind() {
-        assertThat(looks.passing(next().orElseThrow())).contains(Duration.ofSeconds(30));
-        pass(12);
-        assertThat(looks.passing(next().orElseThrow())).isEmpty();
+    void the_status_waits_for_the_first_heartbeat_after_a_restart() {
+        assertThat(evaluator.statusDelay(evaluate().orElseThrow())).contains(Duration.ofSeconds(30));
+        advanceSeconds(12);
+        assertThat(evaluator.statusDelay(evaluate().orElseThrow())).isEmpty();
     }
 
     @Test
-    void how_a_group_stands_between_two_steps_is_not_told() {
-        pass(12);
-        looks.stepped(group());
-        assertThat(looks.passing(next().orElseThrow())).contains(Duration.ofSeconds(1));
-        pass(1);
-        assertThat(looks.passing(next().orElseThrow())).isEmpty();
+    void the_status_between_two_steps_is_postponed() {
+        advanceSeconds(12);
+        evaluator.onStepApplied(group());
+        assertThat(evaluator.statusDelay(evaluate().orElseThrow())).contains(Duration.ofSeconds(1));
+        advanceSeconds(1);
+        assertThat(evaluator.statusDelay(evaluate().orElseThrow())).isEmpty();
     }
 
     @Test
-    void a_group_is_released_only_after_a_look() {
+    void a_group_is_released_only_from_live_reads() {
         var group = client.resources(ResourceGroup.class).inNamespace("shop").withName("db");
         group.edit(g -> {
             g.addFinalizer("quorate.io/release");
             return g;
         });
         group.delete();
-        told.hear(client);
-        settle();
+        informers.hear(client);
+        reconcileUntilIdle();
 
-        assertThat(next().orElseThrow()).returns(true, d -> d.plan().released())
-                .returns(false, GroupEvaluator.Decision::glanced);
+        assertThat(evaluate().orElseThrow()).returns(true, d -> d.plan().released())
+                .returns(false, d -> d.mode().isCached());
     }
 
     @Test
-    void a_group_that_is_gone_is_not_known_any_more() {
+    void an_expired_live_pass_reads_everything_again() {
+        pod("db-0");
+        informers.hear(client);
+        assertThat(evaluate().orElseThrow().observation().state().pods()).hasSize(1);
+        pod("db-1");
+        assertThat(evaluate().orElseThrow().observation().state().pods()).as("the pass continues").hasSize(1);
+
+        advanceSeconds(3);
+
+        assertThat(evaluate().orElseThrow().observation().state().pods()).hasSize(2);
+    }
+
+    @Test
+    void a_conflict_begins_a_new_live_pass() {
+        pod("db-0");
+        informers.hear(client);
+        var step = evaluate().orElseThrow().plan().steps().getFirst();
+        pod("db-1");
+
+        evaluator.onConflict("shop", "db", step);
+
+        assertThat(evaluate().orElseThrow()).returns(ReadMode.LIVE, GroupEvaluator.Decision::mode)
+                .returns(2, d -> d.observation().state().pods().size());
+    }
+
+    @Test
+    void a_deleted_group_has_no_decision() {
         client.resources(ResourceGroup.class).inNamespace("shop").withName("db").delete();
-        told.hear(client);
-        assertThat(next()).isEmpty();
+        informers.hear(client);
+        assertThat(evaluate()).isEmpty();
     }
 }

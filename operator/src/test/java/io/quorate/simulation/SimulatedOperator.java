@@ -15,6 +15,8 @@ import io.quorate.observe.node.BrakeReading;
 import io.quorate.observe.node.FenceReading;
 import io.quorate.port.ApiException;
 import io.quorate.port.cache.CachingApi;
+import io.quorate.port.cache.ReadMode;
+import io.quorate.port.cache.SharedReads;
 import io.quorate.reconcile.GroupEvaluator;
 import io.quorate.reconcile.NodeFenceReconciler;
 import io.quorate.record.GroupRecords;
@@ -47,6 +49,7 @@ final class SimulatedOperator {
         boolean busy;
         Look look;
         Observation seen;
+        private CachingApi api;
         Report report;
         final Deque<Step> pending = new ArrayDeque<>();
     }
@@ -88,16 +91,16 @@ final class SimulatedOperator {
         connection = new Connection(world.server, fate);
         book = world.agents.book(() -> Duration.ofNanos(clock.nanoTime()));
         var agents = book.<Agents>map(b -> new Hearsay(world.agents, b)).orElse(Agents.NONE);
-        var api = new CachingApi(connection, () -> wakes.watches, clock::nanoTime);
+        var api = new SharedReads(connection, () -> wakes.watches, clock::nanoTime);
         wakes.watches.api = api;
-        var groupRecords = new GroupRecords(api, clock);
-        var nodeRecords = new NodeRecords(api, World.SYSTEM);
-        var observer = new Observer(api, clock, heartbeats, groupRecords, nodeRecords, Set.of(Shapes.KUBELET),
+        var groupRecords = new GroupRecords(connection, clock);
+        var nodeRecords = new NodeRecords(connection, World.SYSTEM);
+        var observer = new Observer(connection, clock, heartbeats, groupRecords, nodeRecords, Set.of(Shapes.KUBELET),
                 DOWN_AFTER, g -> wakes.watches.relocated().contains(g.getMetadata().getName()),
                 n -> Optional.of("Remedy " + n).filter(r -> wakes.watches.told.remediated.contains(n)), agents);
-        actor = new Actor(api, groupRecords, nodeRecords, World.SYSTEM, clock, agents);
+        actor = new Actor(connection, groupRecords, nodeRecords, World.SYSTEM, clock, agents);
         var events = new Events(connection, clock);
-        reporter = new Reporter(api, clock, events);
+        reporter = new Reporter(connection, clock, events);
         looks = new GroupEvaluator(api, observer, reporter, clock::nanoTime, heartbeats::sighted,
                 new Semaphore(Integer.MAX_VALUE));
         fences = new NodeFenceReconciler(connection, new FenceReading(connection, clock, heartbeats, DOWN_AFTER,
@@ -152,11 +155,11 @@ final class SimulatedOperator {
         var before = connection.look;
         w.busy = true;
         try {
-            if (w.look == null || w.pending.isEmpty() && looks.anew(World.NAMESPACE, group)) {
+            if (w.look == null || w.pending.isEmpty() && !looks.isInLivePass(World.NAMESPACE, group)) {
                 w.look = world.look(this, group);
             }
             connection.look = w.look;
-            return looks.within(World.NAMESPACE, group, () -> w.pending.isEmpty() ? look(w, group) : act(w, group));
+            return looks.reconcile(World.NAMESPACE, group, () -> w.pending.isEmpty() ? look(w, group) : act(w, group));
         } catch (ApiException e) {
             world.tell(() -> name + ": " + group + ": " + e.getMessage());
             w.pending.clear();
@@ -198,20 +201,21 @@ final class SimulatedOperator {
 
     private boolean look(Work w, String group) {
         var told = wakes.looking(group);
-        var decided = looks.next(World.NAMESPACE, group);
+        var decided = looks.evaluate(World.NAMESPACE, group);
         if (decided.isEmpty()) {
             return false;
         }
         var plan = decided.get().plan();
-        if (decided.get().glanced()) {
+        if (decided.get().mode().isCached()) {
             wakes.glanced(group, told);
         }
-        world.suspension.judge(plan, decided.get().seen(), w.look);
-        if (decided.get().seen().state().recorded() instanceof Recorded.Present(var record, var _)) {
-            book.ifPresent(b -> b.updateGroup(decided.get().seen().state().declared(), record));
+        world.suspension.judge(plan, decided.get().observation(), w.look);
+        if (decided.get().observation().state().recorded() instanceof Recorded.Present(var record, var _)) {
+            book.ifPresent(b -> b.updateGroup(decided.get().observation().state().declared(), record));
         }
         w.report = plan.report();
-        w.seen = decided.get().seen();
+        w.api = decided.get().api();
+        w.seen = decided.get().observation();
         w.pending.addAll(plan.steps());
         if (!plan.steps().isEmpty()) {
             return true;
@@ -224,20 +228,20 @@ final class SimulatedOperator {
             world.groups.released(w.seen.group());
             wakes.neighbours(w.seen.group());
         } else {
-            tell(plan.report(), w.seen);
+            tell(plan.report(), w.seen, w.api);
         }
         fences.waits(group, plan.report().fences());
-        if (!decided.get().glanced()) {
+        if (!decided.get().mode().isCached()) {
             plan.report().fences().stream()
-                    .filter(f -> decided.get().asked() || wakes.watches.nodeFence(f).isPresent()).forEach(this::fence);
+                    .filter(f -> decided.get().mode() == ReadMode.LIVE || wakes.watches.nodeFence(f).isPresent()).forEach(this::fence);
         }
         return false;
     }
 
     /** As the reconciler does: a status outrun is written anew after the next look. */
-    private void tell(Report report, Observation seen) {
+    private void tell(Report report, Observation seen, CachingApi api) {
         try {
-            if (reporter.tell(report, seen)) {
+            if (reporter.using(api).tell(report, seen)) {
                 wakes.neighbours(seen.group());
             }
         } catch (ApiException e) {
@@ -250,12 +254,12 @@ final class SimulatedOperator {
 
     private boolean act(Work w, String group) {
         var step = w.pending.removeFirst();
-        var taken = actor.take(step, w.seen);
+        var taken = actor.using(w.api).take(step, w.seen);
         world.tell(() -> name + (taken ? " does " : " is refused ") + words(step) + " for " + w.look.group() + ": "
                 + step.reason());
         if (!taken) {
             w.pending.clear();
-            looks.overtaken(World.NAMESPACE, group, step);
+            looks.onConflict(World.NAMESPACE, group, step);
         }
         return true;
     }

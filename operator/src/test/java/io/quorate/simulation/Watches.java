@@ -10,7 +10,7 @@ import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.port.InformerCache;
-import io.quorate.port.cache.CachingApi;
+import io.quorate.port.cache.SharedReads;
 import io.quorate.port.objects.PodTemplates;
 import java.util.EnumMap;
 import java.util.List;
@@ -47,7 +47,7 @@ final class Watches implements InformerCache {
 
     private final World world;
     /** Is told of node records. */
-    CachingApi api;
+    SharedReads api;
     private final Map<Kind, Long> silentUntil = new EnumMap<>(Kind.class);
     /** As last told. */
     final Objects told = new Objects();
@@ -77,9 +77,9 @@ final class Watches implements InformerCache {
 
     private void nodeRecords(Map<String, ConfigMap> before) {
         before.values().stream().filter(m -> !told.records.containsKey(m.getMetadata().getName()))
-                .forEach(api::gone);
+                .forEach(api::onNodeRecordDeleted);
         told.records.values().stream().filter(m -> m.getMetadata().getNamespace().equals(World.SYSTEM))
-                .forEach(api::told);
+                .forEach(api::onNodeRecordUpdated);
     }
 
     /** All as it is. */

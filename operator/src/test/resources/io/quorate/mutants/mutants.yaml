@@ -383,7 +383,7 @@
 - {rule: the epoch of another group does not count, file: observe/workload/PodReading.java, find: "of.filter(groupUid::equals).isPresent()", replace: "of.isPresent()"}
 - {rule: who is held under a lost record is not held now, file: observe/workload/PodReading.java, find: "&& under.equals(recordUid)", replace: ""}
 - {rule: a pod past its gate is never stale, file: observe/workload/PodReading.java, find: "gate && stale, PodRequests", replace: "stale, PodRequests"}
-- {rule: a deletion is seen before the boot that it is noted with, file: observe/Observer.java, find: "readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights,", replace: "readable(recorded.value(), seen.unreadable), seen.sights, pods(group, record).stream().map(p -> PodReading.of(p, PodReading.resource(p), declared.uid(), recorded.uid(), kubelets, stale(p, declared, made), began)).toList(),"}
+- {rule: a deletion is seen before the boot that it is noted with, file: observe/Observer.java, find: "readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights,", replace: "readable(recorded.value(), seen.unreadable), seen.sights, pods(api, group, record).stream().map(p -> PodReading.of(p, PodReading.resource(p), declared.uid(), recorded.uid(), kubelets, stale(workloads, p, declared, made), began)).toList(),"}
 - {rule: a group made anew does not begin below what its pods show, file: observe/Observer.java, find: "mapToLong(p -> PodReading.epoch(p).orElse(0))", replace: "mapToLong(p -> 0)"}
 - {rule: a Lease is asked for at each look, file: observe/Observer.java, find: "api.nodeLease(name).ifPresentOrElse(l -> heartbeats.read(l, asked), () -> heartbeats.missing(name, asked));", replace: ""}
 - {rule: who has lost the label is looked at if the record knows it, file: observe/Observer.java, find: ".ifPresent(pods::add));", replace: ".isPresent());"}
@@ -395,7 +395,7 @@
 - {rule: a question that was not understood has no answer, file: observe/workload/GateCheck.java, find: "if (!REFUSALS.contains(e.code()) && !failed(e))", replace: "if (false)"}
 - {rule: what other groups were allotted is not free, file: observe/capacity/RoomReading.java, find: "groups.forEach((group, allotted) -> bound.merge(group, allotted, PodRequests::larger));", replace: ""}
 - {rule: the group's own room is not in its way, file: observe/capacity/RoomReading.java, find: ".filter(a -> !a.groupUid().equals(declared.uid()))", replace: ""}
-- {rule: what has ended uses no room, file: observe/capacity/NodeLoads.java, find: ".filter(p -> ENDED.stream().noneMatch(e -> e.equals(p.getStatus().getPhase())))", replace: ""}
+- {rule: what has ended uses no room, file: observe/capacity/NodeLoads.java, find: ".filter(p -> TERMINAL_PHASES.stream().noneMatch(e -> e.equals(p.getStatus().getPhase())))", replace: ""}
 - {rule: a taint that is not tolerated keeps off, file: observe/capacity/Barriers.java, find: ".filter(t -> pod.getSpec().getTolerations().stream().noneMatch(x -> tolerates(x, t)))", replace: ".filter(t -> false)"}
 - {rule: a volume that is elsewhere keeps off, file: observe/capacity/Barriers.java, find: ".filter(v -> !selected(v.getValue(), labels))", replace: ".filter(v -> false)"}
 - {rule: the present node's name is no barrier to the next, file: observe/capacity/Barriers.java, find: "return term.getMatchExpressions().stream()", replace: "return java.util.stream.Stream.concat(term.getMatchFields().stream(), term.getMatchExpressions().stream())"}
@@ -473,7 +473,7 @@
 - {rule: a claim is left before what runs in its place is adopted, file: core/rules/ClaimReview.java, find: "if (Adoption.node(s).isPresent())", replace: "if (false)"}
 - {rule: where no machine is known a person is asked, file: core/report/StalledCondition.java, find: "s.replaced(i) || unknown(s, i) ||", replace: "s.replaced(i) ||"}
 - {rule: a boot that is over is fenced without a note, file: core/proof/Fencing.java, find: "r.bootId().equals(boot) && !r.fencedBoot().equals(boot)", replace: "!r.fencedBoot().equals(boot)"}
-- {rule: what runs from before the label is found, file: observe/Observer.java, find: "others(declared, pods, made).forEach(", replace: "Map.<Pod, String>of().forEach("}
+- {rule: what runs from before the label is found, file: observe/Observer.java, find: "others(workloads, declared, pods, made).forEach(", replace: "Map.<Pod, String>of().forEach("}
 - {rule: a pod without a controller is not ready to fail over, file: core/rules/StartBlockers.java, find: "s.bare() ? refuse(\"NoController\"", replace: "false ? refuse(\"NoController\""}
 - {rule: a group that is being deleted is not said to be suspended, file: core/report/Conditions.java, find: "return no(\"Suspended\", \"Deleting\", DELETING);", replace: ""}
 - {rule: what ended outside on a lost node does not keep its name, file: core/rules/Stopping.java, find: "} else if (StopProof.shows(pod) && !pod.forced() && pod.node().filter(s::lost).isPresent()) {", replace: "} else if (false) {"}
@@ -528,22 +528,41 @@
 - {rule: the wait at the gate is no time of a start, file: observe/workload/PodTimes.java, find: "if (!p.ready() && !p.gate())", replace: "if (!p.ready())"}
 # A look, and what is known without one
 - {rule: the boot in which a deletion is found is read after it, file: port/cache/CachingApi.java, find: "if (!graceSeconds.equals(OptionalLong.of(0)))", replace: "if (false)"}
-- {rule: what an earlier glance has asked for is old, file: port/cache/ReconcileCache.java, find: "fresh.clear();", replace: ""}
-- {rule: a look is as old as the glance before it, file: port/cache/ReconcileCache.java, find: "since = glanced;", replace: ""}
-- {rule: what makes another pod is asked for again, file: port/cache/ReconcileCache.java, find: "if (!uids.equals(pods)) {", replace: "if (false) {"}
-- {rule: what was not there is asked for again, file: port/cache/ReconcileCache.java, find: "if (found.isEmpty() && NAMED.contains(kind))", replace: "if (false)"}
-- {rule: who fails to write asks for everything again, file: port/cache/CachingApi.java, find: "answers().look(); throw e;", replace: "throw e;"}
-- {rule: a look that was held up begins anew, file: port/cache/ReconcileCache.java, find: "return nanoTime.getAsLong() - began > OLD.toNanos();", replace: "return false;"}
-- {rule: what is done follows from a look, file: reconcile/GroupEvaluator.java, find: "s instanceof Step.WriteRecord w && w.change() == Change.Started", replace: "true"}
-- {rule: a group is released after a look, file: reconcile/GroupEvaluator.java, find: "!plan.released() &&", replace: ""}
-- {rule: a group is said to be suspended after a look, file: reconcile/GroupEvaluator.java, find: "(plan.report().condition(\"Suspended\").answer() != Report.Answer.TRUE || reporter.told(plan.report(), decision.seen()))", replace: "true"}
-- {rule: who waits for something looks for it, file: reconcile/GroupEvaluator.java, find: "var overdue = group.waits && due(group);", replace: "var overdue = false;"}
-- {rule: what is heard does not put off the next look, file: reconcile/GroupEvaluator.java, find: "group.due = asked - latest < 0 ? asked : latest;", replace: "group.due = asked;"}
-- {rule: what a watch has not told yet the operator knows from its own write, file: port/cache/ReconcileCache.java, find: "if (own != null && version(own) > version(told))", replace: "if (false)"}
+- {rule: results of an earlier cached pass are not reused, file: port/cache/ReconcileCache.java, find: "new CachedPass(nanoTime.getAsLong(), new ReadResults())", replace: "new CachedPass(nanoTime.getAsLong(), cachedPass.fetched())"}
+- {rule: a live pass is as old as the cached pass that it reuses, file: port/cache/ReconcileCache.java, find: "freshness = freshness.withNodes(cachedPass.startedAt());", replace: ""}
+- {rule: workloads are read again when the group has other pods, file: port/cache/ReadResults.java, find: "if (!uids.equals(groupPodUids)) {", replace: "if (false) {"}
+- {rule: a group or node that was not found is read again, file: port/cache/CachingReader.java, find: "if (found.isEmpty() && REFERENCED_KINDS.contains(kind))", replace: "if (false)"}
+- {rule: a failed write begins a new live pass, file: port/cache/CachingApi.java, find: "cache.beginLive(); throw e;", replace: "throw e;"}
+- {rule: a delayed live pass expires, file: port/cache/ReconcileCache.java, find: "return nanoTime.getAsLong() - livePassStartedAt > LIVE_PASS_TIMEOUT.toNanos();", replace: "return false;"}
+- {rule: an expired live pass is not continued, file: reconcile/GroupEvaluator.java, find: "else if (group.cache.isLivePassExpired())", replace: "else if (false)"}
+- {rule: an expired live pass is not resumed, file: port/cache/ReconcileCache.java, find: "|| isLivePassExpired()", replace: ""}
+- {rule: a new live pass discards earlier results, file: port/cache/ReconcileCache.java, find: "results.clear(); ownWrites.clear();", replace: "ownWrites.clear();"}
+- {rule: a conflict begins a new live pass, file: reconcile/GroupEvaluator.java, find: "tracked(namespace, name).cache.beginLive();", replace: ""}
+- {rule: a resumed live pass reads changed objects again, file: port/cache/ReconcileCache.java, find: "results.invalidateChanged(hasChanged);", replace: ""}
+- {rule: a resumed live pass reads the pods again, file: port/cache/ReadResults.java, find: "(e.getKey().is(Pod.class) ||", replace: "("}
+- {rule: an object that the informer lacks counts as changed, file: port/cache/SharedReads.java, find: ".orElse(true)", replace: ".orElse(false)"}
+- {rule: a live pass reads the group live, file: port/cache/CachingReader.java, find: "mode.isCached() ? withOwnWrites(ResourceGroup.class", replace: "true ? withOwnWrites(ResourceGroup.class"}
+- {rule: a live pass reads records live, file: port/cache/CachingReader.java, find: "mode.isCached() ? withOwnWrites(ConfigMap.class", replace: "true ? withOwnWrites(ConfigMap.class"}
+- {rule: a live pass reads nodes live, file: port/cache/CachingReader.java, find: "mode.isCached() ? informers().node(name)", replace: "true ? informers().node(name)"}
+- {rule: a live pass lists pods live, file: port/cache/CachingReader.java, find: "byGroup && mode.isCached()", replace: "byGroup"}
+- {rule: a live pass finds a pod without the group label, file: port/cache/CachingReader.java, find: "mode.isCached() ? Optional.empty()", replace: "true ? Optional.empty()"}
+- {rule: a live pass lists fences live, file: port/cache/CachingReader.java, find: "mode == ReadMode.LIVE ? list(", replace: "false ? list("}
+- {rule: a live pass after an event reads a single fence live, file: port/cache/CachingReader.java, find: "mode == ReadMode.LIVE_AFTER_EVENT", replace: "false"}
+- {rule: a created fence makes the fence list live, file: port/cache/ReconcileCache.java, find: "if (mode == ReadMode.LIVE_AFTER_EVENT)", replace: "if (false)"}
+- {rule: a shared fence list is newer than the created fence, file: port/cache/ReconcileCache.java, find: "freshness = freshness.withFences(nanoTime.getAsLong());", replace: ""}
+- {rule: a shared node read is newer than the pod deletion, file: port/cache/ReconcileCache.java, find: "freshness = freshness.withNodes(nanoTime.getAsLong());", replace: ""}
+- {rule: a shared request was sent after the live pass began, file: port/cache/SingleFlight.java, find: "|| request.sentAt - since <= 0", replace: ""}
+- {rule: a shared node record was received after the live pass began, file: port/cache/NodeRecordCache.java, find: "&& v.receivedAt().getAsLong() - since >= 0", replace: ""}
+- {rule: steps are planned from live reads, file: reconcile/GroupEvaluator.java, find: "s instanceof Step.WriteRecord w && w.change() == Change.Started", replace: "true"}
+- {rule: a group is released only from live reads, file: reconcile/GroupEvaluator.java, find: "!plan.released() &&", replace: ""}
+- {rule: a suspension is reported only from live reads, file: reconcile/GroupEvaluator.java, find: "plan.report().condition(\"Suspended\").answer() != Report.Answer.TRUE", replace: "true"}
+- {rule: a waiting group gets a live pass when it is due, file: reconcile/GroupEvaluator.java, find: "var overdue = group.requeue == Requeue.WAITING && isDue(group);", replace: "var overdue = false;"}
+- {rule: events do not postpone the requeue, file: reconcile/GroupEvaluator.java, find: "requested - deadline < 0 ? requested : deadline;", replace: "requested;"}
+- {rule: a cached pass sees the operator's own writes, file: port/cache/OwnWrites.java, find: "if (written != null && ObjectVersions.isNewer(written, cached))", replace: "if (false)"}
 - {rule: a node that seems silent is asked for, file: observe/heartbeat/Heartbeats.java, find: "|| quiet >= counts && beat.readAt() - beat.seenAt() < counts", replace: ""}
 - {rule: a silent node is asked for in each look, file: observe/heartbeat/Heartbeats.java, find: "(beat.readAt() - since < 0 ||", replace: "(false ||"}
-- {rule: what runs on a node is known for a moment, file: observe/capacity/NodeLoads.java, find: "last.at() - asked.getAsLong() > -MOMENT.toNanos()", replace: "true"}
-- {rule: what a late watch tells of a node's record does not count, file: port/cache/NodeRecordCache.java, find: "told.version() > known.version() ? told : known", replace: "told"}
+- {rule: the load of a node is reused only briefly, file: observe/capacity/NodeLoads.java, find: "liveReadsSince - last.readAt() < MAX_AGE.toNanos()", replace: "true"}
+- {rule: a late informer event does not replace a newer node record, file: port/cache/NodeRecordCache.java, find: "ObjectVersions.isNewer(event.map(), known.map()) ? event : known", replace: "event"}
 - {rule: at a glance nothing is decided about a fence, file: reconcile/CachedFenceEvaluator.java, find: "|| !written && (plan.verdict().isPresent() || seen.open().isPresent())", replace: ""}
 - {rule: a proof rests on the fence as it is now, file: observe/Observer.java, find: "Fences.proves(f, doubtful)", replace: "false"}
 - {rule: one fence serves who has asked before it begins, file: core/fence/FencePlanner.java, find: "return mayBegin(c, attempt) && !gathers(c, attempt);", replace: "return mayBegin(c, attempt);"}

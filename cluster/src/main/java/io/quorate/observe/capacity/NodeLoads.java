@@ -3,8 +3,8 @@ package io.quorate.observe.capacity;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.observe.workload.PodReading;
 import io.quorate.observe.workload.PodRequests;
-import io.quorate.port.Api;
 import io.quorate.port.ApiException;
+import io.quorate.port.ApiReader;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
@@ -16,51 +16,53 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * What the pods on a node ask of it, in sums. They come from the API server's cache, and are known for a moment: the
- * groups of a node that was lost all want to know the same of the next one.
+ * Sums the resource requests of the pods on a node. The pods come from the API server's watch cache. The sums are shared for a few
+ * seconds, because all groups of a failed node evaluate the same candidate nodes.
  */
-final class NodeLoads {
+public final class NodeLoads {
 
-    private static final Duration MOMENT = Duration.ofSeconds(5);
-    /** For glances at groups that rest. */
-    private static final Duration KEPT = Duration.ofMinutes(10);
-    private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
+    private static final Duration MAX_AGE = Duration.ofSeconds(5);
+    /** Entries are kept longer than {@link #MAX_AGE}, because the cached passes of idle groups still use them. */
+    private static final Duration RETENTION = Duration.ofMinutes(10);
+    private static final Set<String> TERMINAL_PHASES = Set.of("Succeeded", "Failed");
 
     /**
-     * @param group whose pods they are; empty for those of none
-     * @param priority of each of them
-     * @param requests of all of them
+     * The total requests of the pods that have the same group and priority.
+     *
+     * @param group namespace and name of the group; empty for pods outside any group
      */
     record Load(String group, int priority, Map<String, Long> requests) {}
 
-    private record Known(long at, List<Load> loads) {}
+    private record Entry(long readAt, List<Load> loads) {}
 
-    private final Api api;
+    private final ApiReader api;
     private final LongSupplier nanoTime;
-    private final LongSupplier asked;
-    private final Map<String, Known> known = new ConcurrentHashMap<>();
+    private final Map<String, Entry> byNode = new ConcurrentHashMap<>();
 
-    /** @param asked when the present look began, or, in a glance, the last one */
-    NodeLoads(Api api, LongSupplier nanoTime, LongSupplier asked) {
+    public NodeLoads(ApiReader api, LongSupplier nanoTime) {
         this.api = api;
         this.nanoTime = nanoTime;
-        this.asked = asked;
     }
 
-    List<Load> of(String node) {
+    /**
+     * Returns the loads on a node as of at most {@link #MAX_AGE} before the given time.
+     *
+     * @param liveReadsSince when the group's current live pass began, or its last one if the group is in a cached pass
+     */
+    List<Load> of(String node, long liveReadsSince) {
         var now = nanoTime.getAsLong();
-        var last = known.get(node);
-        if (last != null && last.at() - asked.getAsLong() > -MOMENT.toNanos()) {
+        var last = byNode.get(node);
+        if (last != null && liveReadsSince - last.readAt() < MAX_AGE.toNanos()) {
             return last.loads();
         }
         var loads = sums(pods(node));
-        known.values().removeIf(k -> now - k.at() > KEPT.toNanos());
-        known.put(node, new Known(now, loads));
+        byNode.values().removeIf(entry -> now - entry.readAt() > RETENTION.toNanos());
+        byNode.put(node, new Entry(now, loads));
         return loads;
     }
 
     private static List<Load> sums(List<Pod> pods) {
-        return pods.stream().filter(p -> ENDED.stream().noneMatch(e -> e.equals(p.getStatus().getPhase())))
+        return pods.stream().filter(p -> TERMINAL_PHASES.stream().noneMatch(e -> e.equals(p.getStatus().getPhase())))
                 .collect(Collectors.groupingBy(NodeLoads::group, Collectors.groupingBy(NodeLoads::priority,
                         Collectors.reducing(Map.of(), PodRequests::of, PodRequests::together))))
                 .entrySet().stream().flatMap(g -> g.getValue().entrySet().stream()
@@ -68,7 +70,7 @@ final class NodeLoads {
                 .toList();
     }
 
-    /** Without a right to the pods of other namespaces only what groups were allotted is known. */
+    /** If RBAC forbids listing pods in all namespaces, only the reservations in the node record count. */
     private List<Pod> pods(String node) {
         try {
             return api.podsBound(node);

@@ -3,24 +3,21 @@ package io.quorate.observe.capacity;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimVolumeSource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.spec.FailoverPolicy;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.observe.workload.PodRequests;
-import io.quorate.port.Api;
+import io.quorate.port.ApiReader;
 import io.quorate.port.objects.ClaimedVolumes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -31,12 +28,15 @@ public final class RoomReading {
 
     private static final long ALL = 1000;
 
-    private final Api api;
+    private final ApiReader api;
     private final NodeLoads loads;
+    private final long liveReadsSince;
 
-    public RoomReading(Api api, LongSupplier nanoTime, LongSupplier asked) {
+    /** @param liveReadsSince limits the age of node loads that were read for other groups; see {@link NodeLoads#of} */
+    public RoomReading(ApiReader api, NodeLoads loads, long liveReadsSince) {
         this.api = api;
-        loads = new NodeLoads(api, nanoTime, asked);
+        this.loads = loads;
+        this.liveReadsSince = liveReadsSince;
     }
 
     /** What one group asks for, wherever it may go. */
@@ -84,7 +84,7 @@ public final class RoomReading {
                     .filter(a -> !a.groupUid().equals(declared.uid()))
                     .forEach(a -> groups.put(a.group(), a.requests()));
             var bound = new HashMap<String, Map<String, Long>>();
-            loads.of(node).stream().filter(l -> !l.group().equals(declared.key()))
+            loads.of(node, liveReadsSince).stream().filter(l -> !l.group().equals(declared.key()))
                     .filter(l -> !l.group().isEmpty() || l.priority() >= priority)
                     .forEach(l -> bound.merge(l.group(), l.requests(), PodRequests::together));
             groups.forEach((group, allotted) -> bound.merge(group, allotted, PodRequests::larger));

@@ -8,8 +8,8 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.core.record.Workload;
-import io.quorate.port.Api;
 import io.quorate.port.ApiException;
+import io.quorate.port.ApiReader;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -23,9 +23,9 @@ final class IdleReading {
 
     private static final String REFUSED = "FailedCreate";
 
-    private final Api api;
+    private final ApiReader api;
 
-    IdleReading(Api api) {
+    IdleReading(ApiReader api) {
         this.api = api;
     }
 

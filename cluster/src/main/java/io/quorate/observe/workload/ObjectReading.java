@@ -8,8 +8,8 @@ import io.quorate.api.v1alpha1.ObjectRefSpec;
 import io.quorate.api.v1alpha1.ResourceSpec;
 import io.quorate.core.state.Surroundings.Readiness;
 import io.quorate.observe.policy.Expressions;
-import io.quorate.port.Api;
 import io.quorate.port.ApiException;
+import io.quorate.port.ApiReader;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +28,17 @@ public final class ObjectReading {
     private static final Set<String> TRUE_IF_READY = Set.of("Ready", "Available");
     private static final Set<String> FALSE_IF_READY = Set.of("Stalled", "Reconciling");
 
-    private final Api api;
-    private final Expressions expressions = new Expressions(Expressions.Variable.OBJECT);
+    private final ApiReader api;
+    private final Expressions expressions;
 
-    public ObjectReading(Api api) {
+    public ObjectReading(ApiReader api) {
+        this(api, new Expressions(Expressions.Variable.OBJECT));
+    }
+
+    /** @param expressions keeps the compiled readiness expressions */
+    public ObjectReading(ApiReader api, Expressions expressions) {
         this.api = api;
+        this.expressions = expressions;
     }
 
     /**

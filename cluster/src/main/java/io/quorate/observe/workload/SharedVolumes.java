@@ -3,7 +3,7 @@ package io.quorate.observe.workload;
 import io.fabric8.kubernetes.api.model.PersistentVolumeSpec;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
-import io.quorate.port.Api;
+import io.quorate.port.ApiReader;
 import io.quorate.port.objects.AgentCsiDriver;
 import io.quorate.port.objects.Attachments;
 import java.util.List;
@@ -21,12 +21,12 @@ public final class SharedVolumes {
     private SharedVolumes() {}
 
     /** Returns their uids. */
-    public static Set<String> of(Api api, List<Pod> pods) {
+    public static Set<String> of(ApiReader api, List<Pod> pods) {
         return pods.stream().filter(p -> p.getSpec().getVolumes().stream().anyMatch(v -> shared(api, p, v)))
                 .map(p -> p.getMetadata().getUid()).collect(Collectors.toSet());
     }
 
-    private static boolean shared(Api api, Pod pod, Volume volume) {
+    private static boolean shared(ApiReader api, Pod pod, Volume volume) {
         var claim = volume.getPersistentVolumeClaim();
         return claim == null
                 ? !AgentCsiDriver.of(volume)
@@ -35,7 +35,7 @@ public final class SharedVolumes {
                         .filter(v -> alone(api, pod, v.getSpec())).isEmpty();
     }
 
-    private static boolean alone(Api api, Pod pod, PersistentVolumeSpec volume) {
+    private static boolean alone(ApiReader api, Pod pod, PersistentVolumeSpec volume) {
         return volume.getHostPath() != null || volume.getLocal() != null
                 || !volume.getAccessModes().contains(MANY) && volume.getCsi() != null
                         && Attachments.has(api, pod, volume.getCsi());

@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.core.record.Workload;
-import io.quorate.port.Api;
+import io.quorate.port.ApiReader;
 import io.quorate.port.objects.PodTemplates;
 import java.time.Instant;
 import java.util.Comparator;
@@ -75,10 +75,10 @@ public final class WorkloadReading {
 
     private static final Found NONE = new Found(new Workload.None());
 
-    private final Api api;
+    private final ApiReader api;
     private final IdleReading idle;
 
-    public WorkloadReading(Api api) {
+    public WorkloadReading(ApiReader api) {
         this.api = api;
         this.idle = new IdleReading(api);
     }

@@ -12,86 +12,85 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The records of nodes: all groups of a node write to the same one. What one of them has read or written the others know, and
- * they write in turn, as the API server would refuse the second of two at once.
+ * The latest known version of each node record. All groups on a node write to the same record, so they share their reads and
+ * writes here. Writes to one record are serialized, because the second of two concurrent writes would conflict. Thread-safe.
  */
 final class NodeRecordCache {
 
-    /** @param asked when the API server answered with it; empty if a watch has told it */
-    private record Known(OptionalLong asked, ConfigMap map) {
-
-        private long version() { return ReconcileCache.version(map); }
-    }
+    /** @param receivedAt when the API server returned this version; empty if it came from the informer */
+    private record Version(OptionalLong receivedAt, ConfigMap map) {}
 
     private final LongSupplier nanoTime;
-    private final Map<String, Known> known = new ConcurrentHashMap<>();
-    private final Map<String, Object> turns = new ConcurrentHashMap<>();
+    private final Map<String, Version> versions = new ConcurrentHashMap<>();
+    private final Map<String, Object> writeLocks = new ConcurrentHashMap<>();
 
     /** @param nanoTime the operator's monotonic clock */
     NodeRecordCache(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
-    static boolean has(ConfigMap map) {
+    static boolean isNodeRecord(ConfigMap map) {
         var labels = map.getMetadata().getLabels();
         return labels != null && "node".equals(labels.get(Names.RECORD_LABEL));
     }
 
-    /** As last told, read or written. */
-    Optional<ConfigMap> latest(String name) {
-        return Optional.ofNullable(known.get(name)).map(Known::map);
+    /** Returns the latest version from any source, including the informer. */
+    Optional<ConfigMap> latest(String name) { return Optional.ofNullable(versions.get(name)).map(Version::map); }
+
+    /** Returns the record if the API server returned it to any group at or after that time. */
+    Optional<ConfigMap> liveSince(String name, long since) {
+        return Optional.ofNullable(versions.get(name))
+                .filter(v -> v.receivedAt().isPresent() && v.receivedAt().getAsLong() - since >= 0).map(Version::map);
     }
 
-    /** As a group has read or written it since then: who goes by an older one would only be refused. */
-    Optional<ConfigMap> asked(String name, long since) {
-        return Optional.ofNullable(known.get(name))
-                .filter(r -> r.asked().isPresent() && r.asked().getAsLong() - since >= 0).map(Known::map);
+    /** Stores the result of a live read, which is empty if the ConfigMap does not exist. */
+    void onLiveRead(String name, Optional<ConfigMap> result) {
+        result.ifPresentOrElse(this::storeResponse, () -> versions.remove(name));
     }
 
-    /** The API server has answered that it is so, or that there is none. */
-    void read(String name, Optional<ConfigMap> answer) {
-        answer.ifPresentOrElse(this::answered, () -> known.remove(name));
-    }
-
-    private void answered(ConfigMap map) {
-        if (has(map)) {
-            known.put(map.getMetadata().getName(), new Known(OptionalLong.of(nanoTime.getAsLong()), map));
+    private void storeResponse(ConfigMap map) {
+        if (isNodeRecord(map)) {
+            versions.put(map.getMetadata().getName(), new Version(OptionalLong.of(nanoTime.getAsLong()), map));
         }
     }
 
-    /** A watch tells of it, maybe late. */
-    void told(ConfigMap map) {
-        known.merge(map.getMetadata().getName(), new Known(OptionalLong.empty(), map),
-                (known, told) -> told.version() > known.version() ? told : known);
+    /** Stores a version from the informer, unless the informer lags behind the known version. */
+    void onUpdated(ConfigMap map) {
+        versions.merge(map.getMetadata().getName(), new Version(OptionalLong.empty(), map),
+                (known, event) -> ObjectVersions.isNewer(event.map(), known.map()) ? event : known);
     }
 
-    /** A watch tells that it is gone. */
-    void gone(ConfigMap map) {
-        known.remove(map.getMetadata().getName());
-        turns.remove(map.getMetadata().getName());
+    void onDeleted(ConfigMap map) {
+        versions.remove(map.getMetadata().getName());
+        writeLocks.remove(map.getMetadata().getName());
     }
 
-    /** Writes it when its turn has come, if no other group has written it since it was read. */
-    ConfigMap write(ConfigMap map, Supplier<ConfigMap> write) {
+    /**
+     * Sends a write while holding the record's lock.
+     *
+     * @throws ApiException a conflict, without a request, if another group has read or written a newer version
+     */
+    ConfigMap write(ConfigMap map, Supplier<ConfigMap> request) {
         var name = map.getMetadata().getName();
-        synchronized (turns.computeIfAbsent(name, _ -> new Object())) {
-            if (outdated(map)) {
-                throw new ApiException(HttpURLConnection.HTTP_CONFLICT, false, name + " was written meanwhile", null);
+        synchronized (writeLocks.computeIfAbsent(name, _ -> new Object())) {
+            if (isOutdated(map)) {
+                throw new ApiException(HttpURLConnection.HTTP_CONFLICT, false,
+                        "Node record " + name + " changed after it was read. The operator reads it again and retries.", null);
             }
             try {
-                var written = write.get();
-                answered(written);
+                var written = request.get();
+                storeResponse(written);
                 return written;
             } catch (ApiException e) {
-                known.remove(name);
+                versions.remove(name);
                 throw e;
             }
         }
     }
 
-    private boolean outdated(ConfigMap map) {
-        var last = known.get(map.getMetadata().getName());
-        var seen = map.getMetadata().getResourceVersion();
-        return last != null && last.asked().isPresent() && (seen == null || last.version() > Long.parseLong(seen));
+    private boolean isOutdated(ConfigMap map) {
+        var known = versions.get(map.getMetadata().getName());
+        return known != null && known.receivedAt().isPresent()
+                && (map.getMetadata().getResourceVersion() == null || ObjectVersions.isNewer(known.map(), map));
     }
 }

@@ -1,276 +1,149 @@
 package io.quorate.port.cache;
 
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.NodeFence;
-import io.quorate.api.v1alpha1.Relocation;
-import io.quorate.api.v1alpha1.ResourceGroup;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * What is known of a group without asking again; for one thread. In a look that is what the API server has answered in it,
- * with what the operator wrote since: so it goes on from step to step. In a glance it is what the watches have told, and of what
- * nobody watches, what the last look was answered.
+ * The read state of one group: its {@link ReadMode}, and the earlier results that are still valid. This class makes the
+ * transitions that {@code ReadMode} lists. Not thread-safe; a group is reconciled by one thread at a time.
  */
 public final class ReconcileCache {
 
-    /** A step takes milliseconds: a look that lasts longer than this was held up, and begins anew. */
-    static final Duration OLD = Duration.ofSeconds(2);
-    /** Kinds of which the watches tell, and node records, which all groups know together. */
-    private static final Set<Class<?>> TOLD = Set.of(ResourceGroup.class, ConfigMap.class, Pod.class, Node.class,
-            NodeFence.class, FencingMethod.class, Relocation.class);
-    /** The same of what makes a group's pods; if there are others than before, it is asked for again. */
-    private static final Set<Class<?>> MAKERS = Set.of(StatefulSet.class, Deployment.class, ReplicaSet.class);
-    /** Kinds that a node's record names. */
-    private static final Set<Class<?>> NAMED = Set.of(ResourceGroup.class, Node.class);
+    /** A step takes milliseconds. A live pass that is older than this was delayed, and must read everything again. */
+    static final Duration LIVE_PASS_TIMEOUT = Duration.ofSeconds(2);
 
-    /** @param what the name of an object, or which of its kind were asked for */
-    private record Question(Class<?> kind, String namespace, Object what) {}
+    /** The results that the latest cached pass fetched. A live pass that follows immediately reuses them. */
+    private record CachedPass(long startedAt, ReadResults fetched) {}
 
     private final LongSupplier nanoTime;
-    private final Map<Question, List<? extends HasMetadata>> known = new HashMap<>();
-    /** What this glance has asked for: a look that follows at once need not ask again. */
-    private final Map<Question, List<? extends HasMetadata>> fresh = new HashMap<>();
-    /** What the operator wrote last of an object, by uid: the watch tells of it later. */
-    private final Map<String, HasMetadata> written = new HashMap<>();
-    /** Uids of the group's pods. */
-    private Set<String> pods = Set.of();
-    private boolean glance;
-    /** Whether the last look may go on. */
-    private boolean open;
-    /** Whether the watch of fences has its say. */
-    private boolean trusting;
-    private long began;
-    private long since;
-    /** When a fence was made last, or before. */
-    private long made;
-    private long glanced;
-
-    /** @param nanoTime the operator's monotonic clock */
-    ReconcileCache(LongSupplier nanoTime) {
-        this.nanoTime = nanoTime;
-        look();
-    }
-
-    /** Everything is asked for again: a look begins. */
-    public void look() {
-        known.clear();
-        written.clear();
-        glance = false;
-        open = true;
-        trusting = false;
-        began = nanoTime.getAsLong();
-        since = began;
-        made = began;
-    }
-
-    /** A glance begins. */
-    public void glance() {
-        fresh.clear();
-        glanced = nanoTime.getAsLong();
-    }
+    private final ReadResults results = new ReadResults();
+    private final OwnWrites ownWrites = new OwnWrites();
+    private ReadMode mode;
+    private Freshness freshness;
+    private long livePassStartedAt;
+    private CachedPass cachedPass;
 
     /**
-     * The same for something that was told just now, after a glance at it. Which fences there are, its watch has told as
-     * well, or the next look by the clock will ask.
-     */
-    public void lookAtNews() {
-        look();
-        known.putAll(fresh);
-        since = glanced;
-        trusting = true;
-    }
-
-    /**
-     * The look is over, and nothing was left to do: what comes next is a glance.
+     * Creates an empty cache in mode {@link ReadMode#LIVE}.
      *
-     * @param soon whether more is likely to be done at once, for which the look may go on
+     * @param nanoTime the operator's monotonic clock
      */
-    public void rest(boolean soon) {
-        open = open && soon && !old();
-        if (!open) {
-            known.keySet().removeIf(q -> TOLD.contains(q.kind()) || MAKERS.contains(q.kind()));
-        }
-        glance = true;
+    public ReconcileCache(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        beginLive();
+        cachedPass = new CachedPass(livePassStartedAt, new ReadResults());
+    }
+
+    public ReadMode mode() { return mode; }
+
+    /** Returns whether the latest live pass began too long ago to be continued. */
+    public boolean isLivePassExpired() { return nanoTime.getAsLong() - livePassStartedAt > LIVE_PASS_TIMEOUT.toNanos(); }
+
+    /** Begins a live pass that reads everything again. */
+    public void beginLive() {
+        results.clear();
+        ownWrites.clear();
+        mode = ReadMode.LIVE;
+        livePassStartedAt = nanoTime.getAsLong();
+        freshness = new Freshness(livePassStartedAt, livePassStartedAt);
+    }
+
+    /** Discards the results of the previous cached pass, so that no live pass reuses them. The mode does not change. */
+    public void beginCachedPass() { cachedPass = new CachedPass(nanoTime.getAsLong(), new ReadResults()); }
+
+    /** Begins a live pass directly after a cached pass. It reuses the results of that pass, and is therefore as old. */
+    public void beginLiveAfterEvent() {
+        beginLive();
+        results.putAll(cachedPass.fetched());
+        freshness = freshness.withNodes(cachedPass.startedAt());
+        mode = ReadMode.LIVE_AFTER_EVENT;
     }
 
     /**
-     * Goes on with the last look if it is not old: what was answered in it still counts, except for pods, and for what has
-     * changed since. That there is no record counts, too: who makes one that somebody else has made meanwhile is refused.
+     * Resumes the latest live pass if it is resumable and has not expired. Pods and changed objects are read again.
+     *
+     * @param hasChanged whether an object has been updated or deleted since it was read
+     * @return whether the pass was resumed
      */
-    boolean goOn(Predicate<HasMetadata> changed) {
-        if (!open || old()) {
+    public boolean tryResumeLive(Predicate<HasMetadata> hasChanged) {
+        if (mode != ReadMode.CACHED_RESUMABLE || isLivePassExpired()) {
             return false;
         }
-        known.entrySet().removeIf(e -> TOLD.contains(e.getKey().kind()) && (e.getKey().kind().equals(Pod.class)
-                || e.getValue().isEmpty() && !e.getKey().kind().equals(ConfigMap.class)
-                || e.getValue().stream().anyMatch(changed)));
-        known.putAll(fresh);
-        glance = false;
-        trusting = true;
+        results.invalidateChanged(hasChanged);
+        results.putAll(cachedPass.fetched());
+        mode = ReadMode.LIVE_AFTER_EVENT;
         return true;
     }
 
     /**
-     * What nobody watches is asked for again.
+     * Ends the live pass because no step is left. The next pass is a cached one.
      *
-     * @param old how old may be what other groups were answered: of silent nodes, and of what runs on nodes
+     * @param resumable whether more steps are expected soon, for which the live pass may be resumed
      */
-    public void forget(Duration old) {
-        known.clear();
-        open = false;
-        since = nanoTime.getAsLong() - old.toNanos();
-    }
-
-    public boolean glances() { return glance; }
-
-    /** Whether fences are as told. */
-    boolean trusting() { return trusting; }
-
-    /** The operator has asked for a fence, of which nothing was told yet. */
-    void fenceMade() {
-        forget(NodeFence.class);
-        trusting = false;
-        made = nanoTime.getAsLong();
-    }
-
-    /** Whether the look was held up. */
-    public boolean old() {
-        return nanoTime.getAsLong() - began > OLD.toNanos();
-    }
-
-    /** Pods and nodes are as of then, or later. */
-    long since() { return glance ? nanoTime.getAsLong() : since; }
-
-    /** Silent nodes were asked for then, or later. */
-    long asked() { return since; }
-
-    /** Fences are to be as of then, or later. */
-    long fencesSince() { return made; }
-
-    void forget(Class<?> kind) {
-        known.keySet().removeIf(q -> q.kind().equals(kind));
-    }
-
-    void forget(HasMetadata object) {
-        known.remove(new Question(object.getClass(), object.getMetadata().getNamespace(),
-                object.getMetadata().getName()));
-    }
-
-    <T extends HasMetadata> List<T> all(Class<T> kind, String namespace, Object which, Supplier<List<T>> ask) {
-        var question = new Question(kind, namespace, which);
-        var told = glance && (TOLD.contains(kind) || MAKERS.contains(kind));
-        var answer = told ? null : known.get(question);
-        if (answer != null) {
-            return answer.stream().map(kind::cast).toList();
+    public void endLive(boolean resumable) {
+        mode = resumable && !isLivePassExpired() ? ReadMode.CACHED_RESUMABLE : ReadMode.CACHED;
+        if (mode == ReadMode.CACHED) {
+            results.invalidate(CacheKey::hasInformer);
         }
-        var asked = ask.get();
-        known.put(question, asked);
-        if (glance) {
-            fresh.put(question, asked);
-        }
-        return asked;
-    }
-
-    /** Of what a node's record may name, that there is none is asked each time: it may have been made before the record was read. */
-    <T extends HasMetadata> Optional<T> one(Class<T> kind, String namespace, String name, Supplier<Optional<T>> ask) {
-        var found = all(kind, namespace, name, () -> ask.get().stream().toList()).stream().findFirst();
-        if (found.isEmpty() && NAMED.contains(kind)) {
-            known.remove(new Question(kind, namespace, name));
-        }
-        return found;
-    }
-
-    /** The group's pods as they are now: if there are others than before, what makes them may have changed, which nobody watches. */
-    List<Pod> noted(List<Pod> now) {
-        var uids = now.stream().map(p -> p.getMetadata().getUid()).collect(Collectors.toSet());
-        if (!uids.equals(pods)) {
-            known.keySet().removeIf(q -> !TOLD.contains(q.kind()));
-            pods = uids;
-        }
-        return now;
-    }
-
-    /** One of those that were answered in a list, or by itself. */
-    Optional<Pod> pod(String namespace, String name, Supplier<Optional<Pod>> ask) {
-        return pods().filter(p -> name.equals(p.getMetadata().getName())
-                && namespace.equals(p.getMetadata().getNamespace())).findFirst()
-                .or(() -> one(Pod.class, namespace, name, ask));
-    }
-
-    private Stream<Pod> pods() {
-        return known.entrySet().stream().filter(e -> e.getKey().kind().equals(Pod.class))
-                .flatMap(e -> e.getValue().stream()).map(Pod.class::cast);
-    }
-
-    /** What a watch has told, or what the operator has written since. */
-    <T extends HasMetadata> List<T> latest(Class<T> kind, List<T> told) {
-        return told.stream().map(o -> latest(kind, o)).filter(ReconcileCache::remains).toList();
-    }
-
-    private <T extends HasMetadata> T latest(Class<T> kind, T told) {
-        var own = written.get(told.getMetadata().getUid());
-        if (own != null && version(own) > version(told)) {
-            return kind.cast(own);
-        }
-        written.remove(told.getMetadata().getUid());
-        return told;
-    }
-
-    /** What is deleted is gone as soon as nobody holds it, and no kubelet is waited for. */
-    private static boolean remains(HasMetadata object) {
-        var meta = object.getMetadata();
-        return meta.getDeletionTimestamp() == null || !meta.getFinalizers().isEmpty()
-                || meta.getDeletionGracePeriodSeconds() != null && meta.getDeletionGracePeriodSeconds() > 0;
-    }
-
-    static long version(HasMetadata object) {
-        return Long.parseLong(object.getMetadata().getResourceVersion());
-    }
-
-    /** The operator has written an object, and this is how it is now. */
-    void wrote(HasMetadata object) {
-        var kind = object.getClass();
-        var meta = object.getMetadata();
-        known.replaceAll((question, answer) -> !question.kind().equals(kind)
-                ? answer
-                : answer.stream().map(o -> Objects.equals(o.getMetadata().getUid(), meta.getUid()) ? object : o)
-                        .filter(ReconcileCache::remains).toList());
-        known.put(new Question(kind, meta.getNamespace(), meta.getName()),
-                Stream.of(object).filter(ReconcileCache::remains).toList());
-    }
-
-    /** The same of one that a watch tells of: until it does, the operator knows better. */
-    void untold(HasMetadata object) {
-        wrote(object);
-        written.put(object.getMetadata().getUid(), object);
     }
 
     /**
-     * Nodes are to be asked for again: a deletion is noted with the boot in which it was found, and a machine that came back
-     * before may run the pod again.
+     * Makes the next cached pass read the kinds without an informer again.
      *
-     * @param node the only one that matters; all if that is not known
+     * @param maxAge the maximum age of the node Leases and node loads that the pass may reuse from other groups
      */
-    void forgetNodes(Optional<String> node) {
-        known.keySet().removeIf(q -> q.kind().equals(Node.class) && node.filter(n -> !n.equals(q.what())).isEmpty());
-        since = nanoTime.getAsLong();
+    public void resync(Duration maxAge) {
+        results.clear();
+        mode = ReadMode.CACHED;
+        freshness = freshness.withNodes(nanoTime.getAsLong() - maxAge.toNanos());
     }
+
+    /** Makes the next list of NodeFences a live read, because the informer does not have the new NodeFence yet. */
+    void onFenceCreated() {
+        results.invalidate(key -> key.is(NodeFence.class));
+        freshness = freshness.withFences(nanoTime.getAsLong());
+        if (mode == ReadMode.LIVE_AFTER_EVENT) {
+            mode = ReadMode.LIVE;
+        }
+    }
+
+    /**
+     * Makes the next read of a node a new request. A pod's deletion is recorded with the node's boot ID, which must be read after
+     * the deletion: a node that rebooted before the deletion may be running the pod again.
+     *
+     * @param node the pod's node, or empty to invalidate all nodes
+     */
+    void invalidateNodes(Optional<String> node) {
+        results.invalidate(key -> key.is(Node.class) && node.map(key.selector()::equals).orElse(true));
+        freshness = freshness.withNodes(nanoTime.getAsLong());
+    }
+
+    /** Returns the earlier result of a request if the mode allows it, and otherwise fetches and stores a new one. */
+    <T extends HasMetadata> List<T> read(ReadMode readMode, Class<T> kind, String namespace, Object selector,
+            Supplier<List<T>> fetch) {
+        var key = new CacheKey(kind, namespace, selector);
+        var earlier = results.get(key).filter(_ -> !(readMode.isCached() && key.hasInformer()));
+        if (earlier.isPresent()) {
+            return earlier.get().stream().map(kind::cast).toList();
+        }
+        var fetched = fetch.get();
+        results.put(key, fetched);
+        if (readMode.isCached()) {
+            cachedPass.fetched().put(key, fetched);
+        }
+        return fetched;
+    }
+
+    Freshness freshness() { return freshness; }
+
+    ReadResults results() { return results; }
+
+    OwnWrites ownWrites() { return ownWrites; }
 }

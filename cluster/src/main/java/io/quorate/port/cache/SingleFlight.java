@@ -6,42 +6,42 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * What several ask at the same time. All groups and fences of a node that is lost want to know the same of it: the answer to one
- * of them is as good as another, if it was asked for since the other began to look.
+ * Lets concurrent callers share one live read. When a node fails, all of its groups and fences read the same objects. A caller may
+ * use another caller's response if that request was sent after the caller's own live pass began. Thread-safe.
  */
 public final class SingleFlight<T> {
 
-    /** One question. Who has it as well waits for the answer. */
-    private static final class Question<T> {
-        /** When it was put last, or came up. */
-        private volatile long asked;
-        private T answer;
+    /** The latest request for one key. Callers wait for the response on this object's monitor. */
+    private static final class Request<T> {
+        /** When the request was sent; before the first response, when this entry was created. */
+        private volatile long sentAt;
+        private T response;
 
-        private Question(long now) {
-            asked = now;
+        private Request(long now) {
+            sentAt = now;
         }
     }
 
     private final LongSupplier nanoTime;
-    private final Map<String, Question<T>> questions = new ConcurrentHashMap<>();
+    private final Map<String, Request<T>> requests = new ConcurrentHashMap<>();
 
     /** @param nanoTime the operator's monotonic clock */
     public SingleFlight(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
-    /** @param since the question is put later than that */
-    public T get(String about, long since, Supplier<T> ask) {
-        var question = questions.computeIfAbsent(about, _ -> new Question<>(nanoTime.getAsLong()));
-        synchronized (question) {
-            if (question.answer == null || question.asked - since <= 0) {
+    /** Returns the response to a request for the key that was sent after {@code since}. Calls {@code fetch} if there is none. */
+    public T get(String key, long since, Supplier<T> fetch) {
+        var request = requests.computeIfAbsent(key, _ -> new Request<>(nanoTime.getAsLong()));
+        synchronized (request) {
+            if (request.response == null || request.sentAt - since <= 0) {
                 var now = nanoTime.getAsLong();
-                question.answer = ask.get();
-                question.asked = now;
-                // No look lasts longer: nobody will ask for these answers.
-                questions.values().removeIf(q -> now - q.asked > ReconcileCache.OLD.toNanos());
+                request.response = fetch.get();
+                request.sentAt = now;
+                // No live pass lasts long enough to use older responses.
+                requests.values().removeIf(r -> now - r.sentAt > ReconcileCache.LIVE_PASS_TIMEOUT.toNanos());
             }
-            return question.answer;
+            return request.response;
         }
     }
 }

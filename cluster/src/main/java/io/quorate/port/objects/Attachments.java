@@ -3,6 +3,7 @@ package io.quorate.port.objects;
 import io.fabric8.kubernetes.api.model.CSIPersistentVolumeSource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.port.Api;
+import io.quorate.port.ApiReader;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -18,7 +19,7 @@ public final class Attachments {
     private Attachments() {}
 
     /** Whether a pod's node loses the volume with its attachment: there are drivers that only pretend to attach. */
-    public static boolean has(Api api, Pod pod, CSIPersistentVolumeSource volume) {
+    public static boolean has(ApiReader api, Pod pod, CSIPersistentVolumeSource volume) {
         return api.volumeAttachment(name(volume, pod))
                 .filter(a -> a.getMetadata().getFinalizers().stream().anyMatch(f -> f.startsWith(ATTACHER)))
                 .isPresent();

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimVolumeSource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
-import io.quorate.port.Api;
+import io.quorate.port.ApiReader;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -14,13 +14,13 @@ public final class ClaimedVolumes {
 
     private ClaimedVolumes() {}
 
-    public static Stream<PersistentVolumeClaim> claims(Api api, Pod pod) {
+    public static Stream<PersistentVolumeClaim> claims(ApiReader api, Pod pod) {
         return pod.getSpec().getVolumes().stream().map(Volume::getPersistentVolumeClaim).filter(Objects::nonNull)
                 .map(PersistentVolumeClaimVolumeSource::getClaimName)
                 .flatMap(c -> api.persistentVolumeClaim(pod.getMetadata().getNamespace(), c).stream());
     }
 
-    public static Stream<PersistentVolume> volumes(Api api, Stream<PersistentVolumeClaim> claims) {
+    public static Stream<PersistentVolume> volumes(ApiReader api, Stream<PersistentVolumeClaim> claims) {
         return claims.map(c -> c.getSpec().getVolumeName()).filter(Objects::nonNull)
                 .flatMap(v -> api.persistentVolume(v).stream());
     }

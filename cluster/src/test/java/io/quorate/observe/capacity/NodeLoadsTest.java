@@ -24,12 +24,12 @@ class NodeLoadsTest {
     KubernetesMockServer server;
 
     private final AtomicLong nanoTime = new AtomicLong();
-    private final AtomicLong asked = new AtomicLong();
+    
     private NodeLoads loads;
 
     @BeforeEach
-    void node() {
-        loads = new NodeLoads(new KubernetesApi(client, "quorate-system"), nanoTime::get, asked::get);
+    void create_node_with_pods() {
+        loads = new NodeLoads(new KubernetesApi(client, "quorate-system"), nanoTime::get);
         server.expect().get().withPath("/api/v1/pods?fieldSelector=spec.nodeName%3Dw1&resourceVersion=0")
                 .andReturn(HttpURLConnection.HTTP_OK, new PodListBuilder().withItems(pod("web-1", "", "Running"),
                         pod("web-2", "", "Pending"), pod("job", "", "Succeeded"), pod("db-0", "db", "Running")).build())
@@ -45,21 +45,19 @@ class NodeLoadsTest {
     }
 
     @Test
-    void pods_of_each_group_and_priority_are_summed_and_what_has_ended_uses_nothing() {
-        assertThat(loads.of("w1")).containsExactlyInAnyOrder(new Load("", 0, Map.of("cpu", 2000L)),
+    void requests_are_summed_by_group_and_priority_without_terminated_pods() {
+        assertThat(loads.of("w1", 0)).containsExactlyInAnyOrder(new Load("", 0, Map.of("cpu", 2000L)),
                 new Load("shop/db", 0, Map.of("cpu", 1000L)));
     }
 
     @Test
-    void they_are_asked_for_again_by_a_look_that_began_a_while_later() {
+    void pods_are_listed_again_for_a_pass_that_began_five_seconds_later() {
         var before = server.getRequestCount();
-        loads.of("w1");
-        asked.set(Duration.ofSeconds(5).toNanos() - 1);
-        loads.of("w1");
+        loads.of("w1", 0);
+        loads.of("w1", Duration.ofSeconds(5).toNanos() - 1);
         assertThat(server.getRequestCount() - before).isEqualTo(1);
 
-        asked.incrementAndGet();
-        loads.of("w1");
+        loads.of("w1", Duration.ofSeconds(5).toNanos());
         assertThat(server.getRequestCount() - before).isEqualTo(2);
     }
 }

@@ -156,7 +156,8 @@ class RoomReadingTest {
                 """, Node.class);
         var record = new NodeRecord("w1", "uid-w1", NodeRecord.Recovery.UP, "b1", "", "", Instant.EPOCH, List.of(),
                 List.of(), allocations);
-        return new RoomReading(new KubernetesApi(client, "quorate-system"), () -> 0, () -> 0)
+        var api = new KubernetesApi(client, "quorate-system");
+        return new RoomReading(api, new NodeLoads(api, () -> 0), 0)
                 .of(Declarations.of(group), List.of(own)).on(
                         node,
                         Optional.of(record));

@@ -22,45 +22,45 @@ class NodeRecordCacheTest {
     }
 
     @Test
-    void a_watch_may_be_late() {
-        records.told(record("10"));
-        records.told(record("9"));
+    void a_late_informer_event_does_not_replace_a_newer_version() {
+        records.onUpdated(record("10"));
+        records.onUpdated(record("9"));
         assertThat(records.latest("node-w1")).contains(record("10"));
-        records.gone(record("10"));
+        records.onDeleted(record("10"));
         assertThat(records.latest("node-w1")).isEmpty();
     }
 
     @Test
-    void who_looks_goes_by_what_was_read_since() {
-        records.told(record("9"));
-        assertThat(records.asked("node-w1", 0)).isEmpty();
+    void a_live_pass_uses_only_responses_received_since_it_began() {
+        records.onUpdated(record("9"));
+        assertThat(records.liveSince("node-w1", 0)).isEmpty();
         nanoTime.set(5);
-        records.read("node-w1", Optional.of(record("10")));
-        assertThat(records.asked("node-w1", 5)).contains(record("10"));
-        assertThat(records.asked("node-w1", 6)).isEmpty();
-        records.read("node-w1", Optional.empty());
-        assertThat(records.asked("node-w1", 5)).isEmpty();
+        records.onLiveRead("node-w1", Optional.of(record("10")));
+        assertThat(records.liveSince("node-w1", 5)).contains(record("10"));
+        assertThat(records.liveSince("node-w1", 6)).isEmpty();
+        records.onLiveRead("node-w1", Optional.empty());
+        assertThat(records.liveSince("node-w1", 5)).isEmpty();
     }
 
     @Test
-    void who_was_overtaken_need_not_ask_to_be_refused() {
+    void an_outdated_write_conflicts_without_a_request() {
         records.write(record("10"), () -> record("11"));
         assertThat(records.write(record("11"), () -> record("12"))).isEqualTo(record("12"));
 
         assertThatThrownBy(() -> records.write(record("11"), () -> {
-            throw new AssertionError("asked");
+            throw new AssertionError("unexpected request");
         })).isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.overtaken()).isTrue());
         assertThatThrownBy(() -> records.write(record(null), () -> {
-            throw new AssertionError("asked");
-        })).as("it was made meanwhile").isInstanceOf(ApiException.class);
+            throw new AssertionError("unexpected request");
+        })).as("the record already exists").isInstanceOf(ApiException.class);
     }
 
-    /** Maybe it was written all the same. */
+    /** A write that got no response may still have been applied. */
     @Test
-    void after_a_write_that_failed_nothing_is_known() {
-        records.told(record("10"));
+    void a_failed_write_evicts_the_record() {
+        records.onUpdated(record("10"));
         assertThatThrownBy(() -> records.write(record("10"), () -> {
-            throw new ApiException(0, false, "no answer", null);
+            throw new ApiException(0, false, "no response", null);
         })).isInstanceOf(ApiException.class);
         assertThat(records.latest("node-w1")).isEmpty();
     }

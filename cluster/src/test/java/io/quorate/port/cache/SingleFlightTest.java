@@ -13,26 +13,26 @@ class SingleFlightTest {
     private static final long SECOND = 1_000_000_000L;
 
     private final AtomicLong nanoTime = new AtomicLong(100 * SECOND);
-    private final SingleFlight<Integer> shared = new SingleFlight<>(nanoTime::get);
-    private final AtomicInteger asked = new AtomicInteger();
+    private final SingleFlight<Integer> flight = new SingleFlight<>(nanoTime::get);
+    private final AtomicInteger requests = new AtomicInteger();
 
-    private int get(long since) { return shared.get("w1", since, asked::incrementAndGet); }
+    private int get(long since) { return flight.get("w1", since, requests::incrementAndGet); }
 
     @Test
-    void who_began_to_look_before_the_question_shares_its_answer() {
+    void a_pass_that_began_before_the_request_shares_its_response() {
         assertThat(get(99 * SECOND)).isEqualTo(1);
         nanoTime.addAndGet(SECOND);
 
         assertThat(get(99 * SECOND)).isEqualTo(1);
-        assertThat(get(100 * SECOND)).as("the question was not put later").isEqualTo(2);
+        assertThat(get(100 * SECOND)).as("the request was not sent after the pass began").isEqualTo(2);
     }
 
     @Test
-    void a_question_that_failed_makes_no_older_answer_new() {
+    void a_failed_request_does_not_refresh_an_older_response() {
         get(99 * SECOND);
         nanoTime.addAndGet(SECOND);
-        assertThatThrownBy(() -> shared.get("w1", 100 * SECOND, () -> {
-            throw new ApiException(0, false, "no answer", null);
+        assertThatThrownBy(() -> flight.get("w1", 100 * SECOND, () -> {
+            throw new ApiException(0, false, "no response", null);
         })).isInstanceOf(ApiException.class);
 
         assertThat(get(100 * SECOND)).isEqualTo(2);
