@@ -14,6 +14,7 @@ import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.Credentials;
 import io.quorate.e2e.cluster.Installation;
 import io.quorate.e2e.fixture.Cluster;
+import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.OnOwnCluster;
 import io.quorate.e2e.fixture.Right;
 import io.quorate.e2e.fixture.Scene;
@@ -23,7 +24,6 @@ import io.quorate.port.client.KubernetesApi;
 import io.quorate.port.objects.AgentCsiDriver;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -31,11 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** What puts on the gate where the API server has no policy for that; here both can be held against each other. */
 @OnOwnCluster
-public class WebhookTest {
-
-    /** That the chart grants for the webhook alone. */
-    public static final Set<String> RIGHTS = Set.of("secrets",
-            "admissionregistration.k8s.io/mutatingwebhookconfigurations");
+class WebhookTest {
 
     private static final String ATTACHED = """
             apiVersion: storage.k8s.io/v1
@@ -85,7 +81,7 @@ public class WebhookTest {
 
                 onlyItsTrustMayChange(plane);
                 assertThat(webhook.asked().refused()).isEmpty();
-                assertThat(webhook.asked().used()).extracting(Right::what).containsAll(RIGHTS);
+                assertThat(webhook.asked().used()).extracting(Right::what).containsAll(HelmChart.WEBHOOK_RESOURCES);
                 upgrade(plane, "admission.gate=Auto");
             }
             await("the policy does it again").atMost(Scene.PATIENCE).until(() -> !refused(client));

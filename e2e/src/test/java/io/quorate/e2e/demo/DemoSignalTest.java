@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.e2e.binaries.Binaries;
+import io.quorate.e2e.fixture.Processes;
 import io.quorate.e2e.fixture.Sampled;
-import io.quorate.e2e.process.ChildProcessTest;
 import io.quorate.sampling.Area;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -33,9 +33,9 @@ class DemoSignalTest {
 
             new ProcessBuilder("kill", "-INT", String.valueOf(demo.pid())).start();
 
-            assertThat(says.lines().toList()).endsWith("Ending.");
+            assertThat(says.lines().toList()).endsWith("Shutting down.");
             assertThat(demo.waitFor()).isEqualTo(128 + 2);
-            await().atMost(30, TimeUnit.SECONDS).until(() -> started.stream().noneMatch(ChildProcessTest::runs));
+            await().atMost(30, TimeUnit.SECONDS).until(() -> started.stream().noneMatch(Processes::isRunning));
             assertThat(dir).isEmptyDirectory();
         } finally {
             demo.destroyForcibly();

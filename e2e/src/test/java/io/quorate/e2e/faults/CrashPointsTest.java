@@ -46,18 +46,17 @@ import io.fabric8.kubernetes.api.model.Taint;
 import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.Relocation;
-import io.quorate.e2e.fencing.FencingTest;
-import io.quorate.e2e.fencing.RemediationTest;
 import io.quorate.e2e.fixture.Fault;
+import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.Observer;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.RemediationSteps;
+import io.quorate.e2e.fixture.SampleWorkloads;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.fixture.Strikes;
 import io.quorate.e2e.fixture.TestOperator;
 import io.quorate.e2e.fixture.Wire;
 import io.quorate.e2e.fixture.WriteSite;
-import io.quorate.e2e.group.GroupLifeTest;
-import io.quorate.e2e.group.WorkloadsTest;
 import io.quorate.sampling.Area;
 import io.quorate.sampling.Sampler;
 import io.quorate.sampling.Tags;
@@ -90,7 +89,7 @@ class CrashPointsTest {
     /** Of what a change concerns, as many are played as take a minute or two. */
     private static final int MOST = 10;
 
-    private static final String METHOD = FencingTest.METHOD.formatted("ipmi", 10,
+    private static final String METHOD = FencingSteps.METHOD.formatted("ipmi", 10,
             "type: Job\n  job: {podTemplate: fence-ipmi}");
     private static final String RELOCATION = """
             apiVersion: quorate.io/v1alpha1
@@ -148,7 +147,7 @@ class CrashPointsTest {
 
         void before(Scene scene) {
             switch (this) {
-                case METHOD_DECLARED -> scene.create(FencingTest.JOB);
+                case METHOD_DECLARED -> scene.create(FencingSteps.JOB_TEMPLATE);
                 case LEFTOVERS, START -> {
                 }
                 case ADOPTION -> runs(scene);
@@ -159,13 +158,13 @@ class CrashPointsTest {
                 }
                 case REPLACEMENT, NEXT_REFUSED, MOVE, NODE_LOSS, DELETION -> active(scene, METHOD);
                 case JOB_LEFT -> {
-                    scene.create(GROUP, WorkloadsTest.JOB);
+                    scene.create(GROUP, SampleWorkloads.JOB);
                     scene.awaitActive("db", 1);
                     scene.kubectl("patch", "rg", "db", "--type=merge", "-p",
                             "{\"spec\":{\"fencing\":{\"evidence\":[\"Unfenced\"]}}}");
                 }
                 case REMEDIATION -> {
-                    RemediationTest.remediation(scene, "AfterFence");
+                    RemediationSteps.createMethod(scene, "AfterFence");
                     active(scene);
                 }
             }
@@ -173,14 +172,14 @@ class CrashPointsTest {
 
         /** On node 2, of no group until now. */
         private static void runs(Scene scene) {
-            scene.create(GroupLifeTest.RUNNING);
+            scene.create(SampleWorkloads.UNGROUPED_STATEFUL_SET);
             scene.until("it runs", s -> Scene.ready(s.pod()));
-            GroupLifeTest.label(scene);
+            SampleWorkloads.addToGroup(scene);
             scene.kubectlAs("editor", "label", "pod", "db-0", "quorate.io/group=db");
         }
 
         private static void active(Scene scene, String... methods) {
-            scene.create(FencingTest.JOB);
+            scene.create(FencingSteps.JOB_TEMPLATE);
             scene.create(methods);
             scene.create(GROUP, STATEFUL_SET);
             scene.awaitActive(1);
@@ -219,7 +218,7 @@ class CrashPointsTest {
                                     .stream().anyMatch(c -> "Staying".equals(c.getReason())));
                 }
                 case LEFTOVERS -> scene.until("all is cleared away",
-                        s -> relocations(s).isEmpty() && FencingTest.fence(s).isEmpty());
+                        s -> relocations(s).isEmpty() && FencingSteps.fence(s).isEmpty());
                 case ADOPTION -> {
                     scene.awaitActive(2);
                     scene.until("it is marked", s -> "1".equals(s.pod().getMetadata().getAnnotations().get(
@@ -242,14 +241,14 @@ class CrashPointsTest {
                 }
                 case REMEDIATION -> {
                     if (scene.node(1).hanging()) {
-                        RemediationTest.awaitRemediation(scene);
+                        RemediationSteps.awaitRemediation(scene);
                         scene.node(1).crash();
-                        RemediationTest.succeed(scene);
+                        RemediationSteps.succeed(scene);
                         scene.until("it is out of service", s -> !taints(s).isEmpty());
                     }
                     back(scene);
                     scene.until("all is taken back", s -> taints(s).isEmpty()
-                            && RemediationTest.remedies(s).isEmpty());
+                            && RemediationSteps.remediations(s).isEmpty());
                 }
                 case DELETION, STRANGER_LEFT -> scene.until("nothing is left of the group",
                         s -> s.group() == null && s.record() == null && Scene.ready(s.pod()));
@@ -280,13 +279,13 @@ class CrashPointsTest {
     }
 
     private static boolean switchedOff(Scene scene) {
-        FencingTest.jobPod(scene).ifPresent(p -> {
+        FencingSteps.jobPod(scene).ifPresent(p -> {
             if (scene.node(1).hanging()) {
                 scene.node(1).crash();
             }
             scene.kubectl("patch", "pod", p, "--subresource=status", "-p", "{\"status\":{\"phase\":\"Succeeded\"}}");
         });
-        return FencingTest.succeeded(scene).filter("MethodSucceeded"::equals).isPresent();
+        return FencingSteps.succeededReason(scene).filter("MethodSucceeded"::equals).isPresent();
     }
 
     private static List<Taint> taints(Scene scene) {

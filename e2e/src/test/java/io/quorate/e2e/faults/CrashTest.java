@@ -5,11 +5,12 @@ import static io.quorate.e2e.fixture.Scene.STATEFUL_SET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.cluster.OperatorProcess;
-import io.quorate.e2e.fencing.FencingTest;
 import io.quorate.e2e.fixture.Breakpoints;
 import io.quorate.e2e.fixture.Cluster;
+import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.HeldOperator;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.OperatorSetup;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.sampling.Area;
@@ -26,19 +27,7 @@ import org.junit.jupiter.api.Test;
 /** The operator ends between two of its writes; the next one goes on from what is there. */
 @OnCluster
 @Sampled(affectedBy = Area.OPERATOR, limit = 2)
-public class CrashTest {
-    public static final String ELECTION = """
-            apiVersion: rbac.authorization.k8s.io/v1
-            kind: Role
-            metadata: {name: election}
-            rules: [{apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, create, update, patch]}]
-            ---
-            apiVersion: rbac.authorization.k8s.io/v1
-            kind: RoleBinding
-            metadata: {name: election}
-            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: election}
-            subjects: [{kind: ServiceAccount, name: quorate, namespace: quorate-system}]
-            """;
+class CrashTest {
 
     @Test
     void killed_between_claim_and_gate_the_claim_is_carried_out_by_the_next(Scene scene) {
@@ -96,8 +85,8 @@ public class CrashTest {
 
     @Test
     void a_killed_leader_is_succeeded_by_the_operator_that_waits(Scene scene) {
-        scene.create(ELECTION, GROUP, STATEFUL_SET);
-        var settings = settings(scene);
+        scene.create(OperatorSetup.LEADER_ELECTION_RBAC, GROUP, STATEFUL_SET);
+        var settings = OperatorSetup.environment(scene);
         try (var leader = OperatorProcess.start(scene.plane(), Cluster.INSTALLED, settings)) {
             scene.awaitActive(1);
             var first = holder(scene);
@@ -119,13 +108,13 @@ public class CrashTest {
     @Test
     void a_leader_that_is_paused_in_a_failover_for_longer_than_its_lease_comes_back_to_do_nothing(Scene scene)
             throws IOException {
-        scene.create(ELECTION, GROUP, STATEFUL_SET);
+        scene.create(OperatorSetup.LEADER_ELECTION_RBAC, GROUP, STATEFUL_SET);
         var place = scene.plane().dir().resolve("held-" + scene.namespace());
         try (var leader = OperatorProcess.start(scene.plane(), Cluster.INSTALLED, HeldOperator.class, Map.of(),
                 scene.namespace(), place.toString())) {
             scene.awaitActive(1);
             var first = holder(scene);
-            try (var next = OperatorProcess.start(scene.plane(), Cluster.INSTALLED, settings(scene))) {
+            try (var next = OperatorProcess.start(scene.plane(), Cluster.INSTALLED, OperatorSetup.environment(scene))) {
                 scene.node(1).crash();
                 scene.awaitReason("Stalled", "FenceNeeded");
                 scene.declareOff(1);
@@ -153,13 +142,13 @@ public class CrashTest {
 
     @Test
     void two_operators_whose_clocks_are_an_hour_apart_agree(Scene scene) {
-        scene.create(FencingTest.JOB, FencingTest.IPMI, GROUP, STATEFUL_SET);
+        scene.create(FencingSteps.JOB_TEMPLATE, FencingSteps.IPMI, GROUP, STATEFUL_SET);
         scene.operator();
         scene.operator(Clock.offset(Clock.systemUTC(), Duration.ofHours(1)));
         scene.awaitActive(1);
 
         scene.node(1).crash();
-        FencingTest.endJob(scene, "Succeeded");
+        FencingSteps.endJob(scene, "Succeeded");
 
         scene.awaitActive(2);
         assertThat(scene.client().batch().v1().jobs().inNamespace(scene.namespace()).list().getItems()).hasSize(1);
@@ -179,8 +168,8 @@ public class CrashTest {
 
     @Test
     void a_leader_that_is_told_to_end_does_and_gives_the_lead_back(Scene scene) {
-        scene.create(ELECTION, GROUP, STATEFUL_SET);
-        try (var leader = OperatorProcess.start(scene.plane(), Cluster.INSTALLED, settings(scene))) {
+        scene.create(OperatorSetup.LEADER_ELECTION_RBAC, GROUP, STATEFUL_SET);
+        try (var leader = OperatorProcess.start(scene.plane(), Cluster.INSTALLED, OperatorSetup.environment(scene))) {
             scene.awaitActive(1);
 
             leader.signal("TERM");
@@ -192,8 +181,8 @@ public class CrashTest {
 
     @Test
     void a_leader_that_has_lost_the_lead_stands_by_until_it_is_free_again(Scene scene) {
-        scene.create(ELECTION, GROUP, STATEFUL_SET);
-        try (var leader = OperatorProcess.start(scene.plane(), Cluster.INSTALLED, settings(scene))) {
+        scene.create(OperatorSetup.LEADER_ELECTION_RBAC, GROUP, STATEFUL_SET);
+        try (var leader = OperatorProcess.start(scene.plane(), Cluster.INSTALLED, OperatorSetup.environment(scene))) {
             scene.awaitActive(1);
 
             // A patch without a version: the leader renews the Lease all the while.
@@ -210,7 +199,7 @@ public class CrashTest {
 
     @Test
     void a_leader_that_is_gone_is_followed_though_its_clock_was_an_hour_ahead(Scene scene) {
-        scene.create(ELECTION, GROUP, STATEFUL_SET, """
+        scene.create(OperatorSetup.LEADER_ELECTION_RBAC, GROUP, STATEFUL_SET, """
                 apiVersion: coordination.k8s.io/v1
                 kind: Lease
                 metadata: {name: quorate}
@@ -222,15 +211,9 @@ public class CrashTest {
                   renewTime: '%1$s'
                 """.formatted(ZonedDateTime.now(ZoneOffset.UTC).plusHours(1).truncatedTo(ChronoUnit.MICROS)));
 
-        try (var _ = OperatorProcess.start(scene.plane(), Cluster.INSTALLED, settings(scene))) {
+        try (var _ = OperatorProcess.start(scene.plane(), Cluster.INSTALLED, OperatorSetup.environment(scene))) {
             scene.awaitActive(1);
         }
-    }
-
-    public static Map<String, String> settings(Scene scene) {
-        return Map.of("QUORATE_NAMESPACE", scene.namespace(), "QUORATE_WATCH_NAMESPACES", scene.namespace(),
-                "QUORATE_NODE_DOWN_AFTER", "12s", "QUORATE_MASS_SILENCE_DELAY", "0s", "QUORATE_KUBELET_MANAGERS",
-                "kubelet,kwok");
     }
 
     private static String holder(Scene scene) {

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.OperatorProcess;
-import io.quorate.e2e.fencing.NodeLossTest;
 import io.quorate.e2e.fixture.Cluster;
+import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnOwnCluster;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
@@ -65,7 +65,7 @@ class OutageTest {
 
     @Test
     void a_node_that_dies_while_the_api_server_is_away_is_lost_a_while_after_that_and_no_other() {
-        scene.create(NodeLossTest.PERSON, GROUP, STATEFUL_SET,
+        scene.create(FencingSteps.PERSON, GROUP, STATEFUL_SET,
                 Scene.as("beside", GROUP.replace("$1, $2", "$2, $1")), Scene.as("beside", STATEFUL_SET));
         var operator = scene.operator(TestOperator.settings(scene.namespace(), COMES_BACK));
         scene.awaitActive("db", 1);

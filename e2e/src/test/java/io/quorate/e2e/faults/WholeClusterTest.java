@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.Installation;
-import io.quorate.e2e.fencing.NodeLossTest;
 import io.quorate.e2e.fixture.Cluster;
+import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnOwnCluster;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
@@ -87,7 +87,7 @@ class WholeClusterTest {
         var more = Stream.of("more-1", "more-2", "more-3").map(n -> new KwokNode(plane, n, Duration.ofSeconds(1)))
                 .toList();
         KwokNode.bootAll(more);
-        scene.create(NodeLossTest.PERSON);
+        scene.create(FencingSteps.PERSON);
         try {
             var silent = List.of(scene.node(1), scene.node(2), scene.node(3), more.getFirst());
             OutageTest.assertNoLoss(scene, () -> silent.forEach(KwokNode::hang),

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.v1alpha1.HistoryEntry;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.PhasesStatus;
+import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Scene;
 import org.junit.jupiter.api.Test;
@@ -44,20 +45,20 @@ class EvidenceTest {
 
     @Test
     void a_stop_that_hangs_on_a_node_that_answers_is_ended_by_a_fence(Scene scene) {
-        scene.create(FencingTest.JOB,
-                FencingTest.METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
+        scene.create(FencingSteps.JOB_TEMPLATE,
+                FencingSteps.METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
         scene.create(GROUP + "  fencing: {stopTimeout: 1s}\n",
                 STATEFUL_SET.replace("app: db, quorate", "app: db, kwok.quorate.io/slow-stop: 'true', quorate"));
         scene.operator();
         scene.awaitActive(1);
 
         scene.kubectl("delete", "pod", "db-0", "--wait=false");
-        scene.until("a fencing Job runs", s -> FencingTest.jobPod(s).isPresent());
+        scene.until("a fencing Job runs", s -> FencingSteps.jobPod(s).isPresent());
         assertThat(scene.client().resources(NodeFence.class).list().getItems()).map(NodeFence::getSpec)
                 .filteredOn(f -> f.node().equals(scene.node(1).name())).singleElement()
                 .returns("StopOverdue", f -> f.reason());
         scene.node(1).crash();
-        scene.kubectl("patch", "pod", FencingTest.jobPod(scene).orElseThrow(), "--subresource=status", "-p",
+        scene.kubectl("patch", "pod", FencingSteps.jobPod(scene).orElseThrow(), "--subresource=status", "-p",
                 "{\"status\":{\"phase\":\"Succeeded\"}}");
 
         scene.awaitActive(2);

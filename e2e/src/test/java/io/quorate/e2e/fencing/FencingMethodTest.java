@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.FencingMethodStatus;
 import io.quorate.api.v1alpha1.NodeFence;
+import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.process.CommandFailed;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @OnCluster
 class FencingMethodTest {
 
-    private static final String JOB = FencingTest.IPMI;
+    private static final String JOB = FencingSteps.IPMI;
     private static final String BY_HAND = """
             apiVersion: quorate.io/v1alpha1
             kind: NodeFence
@@ -28,13 +29,13 @@ class FencingMethodTest {
 
     @Test
     void a_method_says_what_it_lacks_and_the_group_does_not_count_on_it(Scene scene) {
-        scene.create(JOB, FencingTest.JOB.replace("[jobs], verbs: [get, create, delete]", "[jobs], verbs: [get]"));
+        scene.create(JOB, FencingSteps.JOB_TEMPLATE.replace("[jobs], verbs: [get, create, delete]", "[jobs], verbs: [get]"));
         scene.active(STATEFUL_SET);
         assertThat(ready(scene, "False")).contains("Forbidden", "cannot create resource \"jobs\"", "allow it");
         scene.until("the group does not count on it", s -> s.condition("ReadyToFailOver").orElseThrow().getMessage()
                 .contains("its FencingMethod is not Ready"));
 
-        scene.create(FencingTest.JOB);
+        scene.create(FencingSteps.JOB_TEMPLATE);
 
         assertThat(ready(scene, "True")).contains("TemplateFound");
         scene.awaitReason("ReadyToFailOver", "SuccessorReady");
@@ -48,11 +49,11 @@ class FencingMethodTest {
 
     @Test
     void a_remediation_that_cannot_be_made_is_known_before_it_is_needed(Scene scene) {
-        var method = FencingTest.METHOD.formatted("ipmi", 10, """
+        var method = FencingSteps.METHOD.formatted("ipmi", 10, """
                 type: RemediationTemplate
                   remediationTemplate: {apiVersion: %s, kind: %s, name: fence-ipmi, namespace: $0}
                 """.strip());
-        scene.create(FencingTest.JOB, method.formatted("v1", "PodTemplate"));
+        scene.create(FencingSteps.JOB_TEMPLATE, method.formatted("v1", "PodTemplate"));
         scene.operator();
         assertThat(ready(scene, "False")).contains("Refused", "spec.containers: Required value",
                 "correct the template");
@@ -63,17 +64,17 @@ class FencingMethodTest {
 
     @Test
     void a_job_that_ends_well_is_not_believed_while_that_boot_is_heard_of(Scene scene) {
-        scene.create(FencingTest.JOB, JOB);
+        scene.create(FencingSteps.JOB_TEMPLATE, JOB);
         scene.active(STATEFUL_SET);
         var pod = scene.pod().getMetadata().getUid();
 
         scene.create(BY_HAND.formatted("other-boot", "none", pod));
         assertThat(result(scene, "other-boot", "NodeReturned")).contains("another boot than the one asked about");
-        assertThat(FencingTest.jobPod(scene)).isEmpty();
+        assertThat(FencingSteps.jobPod(scene)).isEmpty();
 
         scene.create(BY_HAND.formatted("trial", scene.node(1).bootId(), pod));
-        scene.until("a fencing Job runs", s -> FencingTest.jobPod(s).isPresent());
-        scene.kubectl("patch", "pod", FencingTest.jobPod(scene).orElseThrow(), "--subresource=status", "-p",
+        scene.until("a fencing Job runs", s -> FencingSteps.jobPod(s).isPresent());
+        scene.kubectl("patch", "pod", FencingSteps.jobPod(scene).orElseThrow(), "--subresource=status", "-p",
                 "{\"status\":{\"phase\":\"Succeeded\"}}");
 
         assertThat(result(scene, "trial", "Contradicted")).contains("let it succeed only if the node is off");
@@ -83,14 +84,14 @@ class FencingMethodTest {
         scene.create(BY_HAND.formatted("again", scene.node(1).bootId(), "none"));
         scene.until("the Job runs again", s -> s.pods().stream().filter(Scene::ofJob).count() == 2);
         scene.node(1).crash();
-        FencingTest.endJob(scene, "Succeeded");
+        FencingSteps.endJob(scene, "Succeeded");
         scene.until("the node counts as lost", s -> s.pods().stream().filter(Scene::ofJob).count() == 3);
         assertThat(result(scene, "again", "MethodSucceeded")).contains("has fenced the node");
     }
 
     @Test
     void nothing_is_deleted_for_a_method_that_cannot_be_used_and_it_is_used_once_it_can(Scene scene) {
-        scene.create(JOB, FencingTest.JOB.replace("[jobs], verbs: [get, create, delete]", "[jobs], verbs: [get]"));
+        scene.create(JOB, FencingSteps.JOB_TEMPLATE.replace("[jobs], verbs: [get, create, delete]", "[jobs], verbs: [get]"));
         scene.active(STATEFUL_SET);
         ready(scene, "False");
         var pod = scene.pod().getMetadata().getUid();
@@ -98,9 +99,9 @@ class FencingMethodTest {
         scene.node(1).crash();
         scene.awaitReason("Stalled", "FenceNeeded");
         assertThat(scene.pod().getMetadata().getUid()).isEqualTo(pod);
-        scene.create(FencingTest.JOB);
+        scene.create(FencingSteps.JOB_TEMPLATE);
 
-        FencingTest.endJob(scene, "Succeeded");
+        FencingSteps.endJob(scene, "Succeeded");
         scene.awaitActive(2);
     }
 

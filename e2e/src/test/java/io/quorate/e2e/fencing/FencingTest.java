@@ -4,12 +4,12 @@ import static io.quorate.e2e.fixture.Scene.GROUP;
 import static io.quorate.e2e.fixture.Scene.STATEFUL_SET;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.config.Settings;
 import io.quorate.e2e.cluster.AuditLog;
 import io.quorate.e2e.cluster.Nodes;
+import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
@@ -34,67 +34,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Nodes are lost, and something real switches them off; or a person says that they are. */
 @OnCluster
 @Sampled(affectedBy = Area.OPERATOR, limit = 2)
-public class FencingTest {
-
-    /** What the chart allows the operator in its own namespace, which is the scene's here. */
-    public static final String RIGHTS = """
-            apiVersion: rbac.authorization.k8s.io/v1
-            kind: Role
-            metadata: {name: fencing}
-            rules:
-            - {apiGroups: [""], resources: [podtemplates], verbs: [get]}
-            - {apiGroups: [batch], resources: [jobs], verbs: [get, create, delete]}
-            - {apiGroups: [""], resources: [pods], verbs: [list]}
-            ---
-            apiVersion: rbac.authorization.k8s.io/v1
-            kind: RoleBinding
-            metadata: {name: fencing}
-            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: fencing}
-            subjects: [{kind: ServiceAccount, name: quorate, namespace: quorate-system}]
-            """;
-    /** And a Job that fences. */
-    public static final String JOB = RIGHTS + """
-            ---
-            apiVersion: v1
-            kind: PodTemplate
-            metadata: {name: fence-ipmi}
-            template:
-              spec:
-                restartPolicy: Never
-                nodeSelector: {kubernetes.io/hostname: $2}
-                containers: [{name: fence, image: none}]
-            """;
-    public static final String METHOD = """
-            apiVersion: quorate.io/v1alpha1
-            kind: FencingMethod
-            metadata: {name: $1-%s, labels: {quorate.io/operator: $0}}
-            spec:
-              order: %d
-              nodeSelector: {matchLabels: {kubernetes.io/hostname: $1}}
-              timeout: 1m
-              %s
-            """;
-    /** It switches off node 1. */
-    public static final String IPMI = METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}");
+class FencingTest {
 
     @Test
     void a_lost_node_is_switched_off_by_a_job_and_the_group_moves(Scene scene) {
-        scene.create(JOB, METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
+        scene.create(FencingSteps.JOB_TEMPLATE, FencingSteps.METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
         scene.active(STATEFUL_SET);
         var first = scene.pod().getMetadata().getUid();
 
         scene.node(1).crash();
-        scene.until("a fencing Job runs", s -> jobPod(s).isPresent());
+        scene.until("a fencing Job runs", s -> FencingSteps.jobPod(s).isPresent());
 
-        var fence = fence(scene).orElseThrow();
+        var fence = FencingSteps.fence(scene).orElseThrow();
         assertThat(fence.getSpec()).returns(scene.node(1).name(), s -> s.node()).returns("NodeSilent",
                 s -> s.reason()).returns(List.of(first), s -> s.covers());
         assertThat(scene.condition("Active").orElseThrow().getStatus()).isNotEqualTo("True");
-        var pod = jobPod(scene).orElseThrow();
+        var pod = FencingSteps.jobPod(scene).orElseThrow();
         scene.kubectl("patch", "pod", pod, "--subresource=status", "-p", "{\"status\":{\"phase\":\"Succeeded\"}}");
 
         scene.awaitActive(2);
-        assertThat(succeeded(scene)).contains("MethodSucceeded");
+        assertThat(FencingSteps.succeededReason(scene)).contains("MethodSucceeded");
         assertThat(scene.record().getData().get("instances")).doesNotContain(first);
         assertThat(scene.group().getStatus().history().getFirst()).returns("NodeFenced", h -> h.evidence());
     }
@@ -102,7 +61,7 @@ public class FencingTest {
     /** Kubernetes calls it Ready for some 40 s more. The scheduler would take the third one. */
     @Test
     void a_job_waits_for_no_node_that_is_lost_at_the_same_time(Scene scene) {
-        scene.create(JOB.replace("nodeSelector: {kubernetes.io/hostname: $2}", """
+        scene.create(FencingSteps.JOB_TEMPLATE.replace("nodeSelector: {kubernetes.io/hostname: $2}", """
                 affinity:
                       nodeAffinity:
                         requiredDuringSchedulingIgnoredDuringExecution:
@@ -110,20 +69,20 @@ public class FencingTest {
                         preferredDuringSchedulingIgnoredDuringExecution:
                         - weight: 100
                           preference: {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [$3]}]}
-                """.strip()), IPMI);
+                """.strip()), FencingSteps.IPMI);
         scene.active(STATEFUL_SET);
 
         scene.node(3).crash();
         scene.node(1).crash();
 
-        endJob(scene, "Succeeded");
-        scene.until("it is switched off", s -> succeeded(s).equals(Optional.of("MethodSucceeded")));
-        assertThat(fence(scene).orElseThrow().getStatus().attempts()).hasSize(1);
+        FencingSteps.endJob(scene, "Succeeded");
+        scene.until("it is switched off", s -> FencingSteps.succeededReason(s).equals(Optional.of("MethodSucceeded")));
+        assertThat(FencingSteps.fence(scene).orElseThrow().getStatus().attempts()).hasSize(1);
     }
 
     @Test
     void a_fenced_node_is_out_of_service_until_it_has_booted_and_its_volumes_are_detached(Scene scene) {
-        scene.create(JOB, METHOD.formatted("ipmi", 10,
+        scene.create(FencingSteps.JOB_TEMPLATE, FencingSteps.METHOD.formatted("ipmi", 10,
                 "type: Job\n  job: {podTemplate: fence-ipmi}\n  outOfService: AfterFence"), """
                         apiVersion: storage.k8s.io/v1
                         kind: VolumeAttachment
@@ -133,9 +92,9 @@ public class FencingTest {
         scene.active(STATEFUL_SET);
 
         scene.node(1).crash();
-        scene.until("a fencing Job runs", s -> jobPod(s).isPresent());
+        scene.until("a fencing Job runs", s -> FencingSteps.jobPod(s).isPresent());
         assertThat(outOfService(scene)).isEmpty();
-        scene.kubectl("patch", "pod", jobPod(scene).orElseThrow(), "--subresource=status", "-p",
+        scene.kubectl("patch", "pod", FencingSteps.jobPod(scene).orElseThrow(), "--subresource=status", "-p",
                 "{\"status\":{\"phase\":\"Succeeded\"}}");
 
         scene.until("it is declared out of service", s -> outOfService(s).equals("quorate"));
@@ -155,11 +114,11 @@ public class FencingTest {
     /** Nothing tells such a node from one that was never off. */
     @Test
     void a_fenced_node_that_goes_on_in_the_same_boot_serves_again_once_a_person_has_taken_its_taint_off(Scene scene) {
-        scene.create(JOB, METHOD.formatted("ipmi", 10,
+        scene.create(FencingSteps.JOB_TEMPLATE, FencingSteps.METHOD.formatted("ipmi", 10,
                 "type: Job\n  job: {podTemplate: fence-ipmi}\n  outOfService: AfterFence"));
         scene.active(STATEFUL_SET);
         scene.node(1).crash();
-        endJob(scene, "Succeeded");
+        FencingSteps.endJob(scene, "Succeeded");
         scene.until("it is declared out of service", s -> outOfService(s).equals("quorate"));
         scene.awaitActive(2);
 
@@ -184,7 +143,7 @@ public class FencingTest {
     void of_three_nodes_that_are_lost_at_once_two_are_fenced_and_evidence_for_the_third_counts_at_once(Scene scene) {
         var zone = "topology.kubernetes.io/zone";
         scene.kubectl("label", "node", "$1", zone + "=$0");
-        scene.create(JOB, METHOD.formatted("zone", 10, "type: Job\n  job: {podTemplate: fence-ipmi}")
+        scene.create(FencingSteps.JOB_TEMPLATE, FencingSteps.METHOD.formatted("zone", 10, "type: Job\n  job: {podTemplate: fence-ipmi}")
                 .replace("kubernetes.io/hostname: $1", zone + ": $0"));
         try (var second = another(scene, "n4", zone); var third = another(scene, "n5", zone)) {
             var homes = Map.of(scene.node(1).name(), "db", second.name(), "web", third.name(), "cache");
@@ -199,7 +158,7 @@ public class FencingTest {
             var left = held(scene, homes.keySet()).findFirst().orElseThrow();
             scene.kubectl("taint", "node", left, "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute");
 
-            awaitActive(scene, homes.get(left), 2);
+            FencingSteps.awaitActive(scene, homes.get(left), 2);
             assertThat(scene.group(homes.get(left)).getStatus().history().getFirst().evidence())
                     .isEqualTo("OutOfService");
         }
@@ -225,12 +184,12 @@ public class FencingTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 5, 20})
     void groups_on_a_lost_node_are_served_by_one_or_two_attempts(int groups, Scene scene) {
-        scene.create(JOB, METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
+        scene.create(FencingSteps.JOB_TEMPLATE, FencingSteps.METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
         var names = IntStream.range(0, groups).mapToObj(i -> "web-" + i).toList();
         names.forEach(n -> scene.create(GROUP.replace("{name: db}", "{name: " + n + "}"),
                 STATEFUL_SET.replace(": db", ": " + n)));
         scene.operator();
-        names.forEach(n -> awaitActive(scene, n, 1));
+        names.forEach(n -> FencingSteps.awaitActive(scene, n, 1));
         scene.awaitRest();
         var mark = scene.plane().audit().mark();
 
@@ -263,22 +222,18 @@ public class FencingTest {
                 .filter(f -> f.node().equals(scene.node(1).name())).flatMap(f -> f.covers().stream()).distinct();
     }
 
-    static void awaitActive(Scene scene, String group, int number) {
-        scene.until(group + " is active on node " + number, s -> s.activeNode(group).equals(s.node(number).name()));
-    }
-
     @Test
     void when_nothing_can_fence_the_node_a_person_is_asked_and_believed(Scene scene) throws Exception {
-        scene.create(JOB, METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
+        scene.create(FencingSteps.JOB_TEMPLATE, FencingSteps.METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
         scene.active(STATEFUL_SET);
         var boot = scene.node(1).bootId();
 
         scene.node(1).crash();
-        scene.until("a fencing Job runs", s -> jobPod(s).isPresent());
-        scene.kubectl("patch", "pod", jobPod(scene).orElseThrow(), "--subresource=status", "-p",
+        scene.until("a fencing Job runs", s -> FencingSteps.jobPod(s).isPresent());
+        scene.kubectl("patch", "pod", FencingSteps.jobPod(scene).orElseThrow(), "--subresource=status", "-p",
                 "{\"status\":{\"phase\":\"Failed\"}}");
         var remedy = scene.awaitReason("Stalled", "FenceNeeded");
-        assertThat(succeeded(scene)).contains("MethodsExhausted");
+        assertThat(FencingSteps.succeededReason(scene)).contains("MethodsExhausted");
 
         assertThat(confirm(scene, "admin", scene.node(1).name())).contains("which boot", "--boot-id " + boot);
         assertThat(confirm(scene, "admin", scene.node(1).name(), "--boot-id", "other")).contains("is not a boot of");
@@ -314,32 +269,6 @@ public class FencingTest {
         } catch (RuntimeException e) {
             return e.getMessage();
         }
-    }
-
-    public static Optional<NodeFence> fence(Scene scene) {
-        return scene.client().resources(NodeFence.class).list().getItems().stream()
-                .filter(f -> f.getSpec().node().equals(scene.node(1).name())).findFirst();
-    }
-
-    public static Optional<String> succeeded(Scene scene) {
-        return fence(scene).flatMap(Fences::condition).map(Condition::getReason);
-    }
-
-    public static Optional<String> jobPod(Scene scene) {
-        return scene.pods().stream().filter(Scene::ofJob)
-                .map(p -> p.getMetadata().getName()).findFirst();
-    }
-
-    /** Waits until a fencing Job runs, and ends it. */
-    public static void endJob(Scene scene, String phase) {
-        scene.until("a fencing Job runs", s -> runningJob(s).isPresent());
-        scene.kubectl("patch", "pod", runningJob(scene).orElseThrow(), "--subresource=status", "-p",
-                "{\"status\":{\"phase\":\"" + phase + "\"}}");
-    }
-
-    private static Optional<String> runningJob(Scene scene) {
-        return scene.pods().stream().filter(p -> Scene.ofJob(p) && p.getStatus().getPhase().equals("Running"))
-                .map(p -> p.getMetadata().getName()).findFirst();
     }
 
     /** As people call it: a process of its own, with their kubeconfig. What it says comes back. */

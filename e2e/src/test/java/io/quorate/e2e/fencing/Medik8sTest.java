@@ -5,6 +5,7 @@ import static io.quorate.e2e.fixture.Scene.STATEFUL_SET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.kwok.KwokNode;
@@ -63,7 +64,7 @@ class Medik8sTest {
             @Override
             void succeeds(Scene scene) {
                 say(scene, "Processing", "True");
-                scene.until("it is under way", s -> FencingTest.fence(s).flatMap(Fences::condition).orElseThrow()
+                scene.until("it is under way", s -> FencingSteps.fence(s).flatMap(Fences::condition).orElseThrow()
                         .getMessage().endsWith(s.node(1).name()));
                 scene.declareOff(1);
             }
@@ -144,7 +145,7 @@ class Medik8sTest {
                         """.formatted(group, name(), declared));
                 return true;
             });
-            scene.create(FencingTest.METHOD.formatted("medik8s", 10, """
+            scene.create(FencingSteps.METHOD.formatted("medik8s", 10, """
                     type: RemediationTemplate
                       remediationTemplate: {apiVersion: %s/v1alpha1, kind: %sTemplate, name: default, namespace: $0}
                     """.formatted(group, name()).strip()));
@@ -191,7 +192,7 @@ class Medik8sTest {
                 """.formatted(kind.group, kind, kind.declared));
 
         scene.until("the fence waits for it",
-                s -> FencingTest.fence(s).flatMap(Fences::condition).orElseThrow().getMessage().contains("x7k2p"));
+                s -> FencingSteps.fence(s).flatMap(Fences::condition).orElseThrow().getMessage().contains("x7k2p"));
         scene.declareOff(1);
 
         scene.awaitActive(2);

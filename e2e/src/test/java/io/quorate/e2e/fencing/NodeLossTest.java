@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.OwnerStatus.Vote;
 import io.quorate.e2e.fixture.Breakpoints;
+import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
@@ -28,14 +29,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Ways in which a node is lost and comes back, and what people do about it meanwhile. */
 @OnCluster
 @Sampled(affectedBy = Area.OPERATOR, limit = 3)
-public class NodeLossTest {
-
-    /** Somebody can switch the first node off: what is on it is deleted once it is lost. */
-    public static final String PERSON = FencingTest.METHOD.formatted("person", 10, "type: Person");
+class NodeLossTest {
 
     @Test
     void a_node_that_hangs_and_returns_stops_what_was_deleted_meanwhile_and_only_then_another_starts(Scene scene) {
-        scene.create(PERSON);
+        scene.create(FencingSteps.PERSON);
         scene.active(STATEFUL_SET);
         var first = scene.pod().getMetadata().getUid();
 
@@ -56,7 +54,7 @@ public class NodeLossTest {
     @ParameterizedTest
     @CsvSource({"Failed, NodeReturned", "Succeeded, Contradicted"})
     void a_node_that_returns_after_its_fence_was_asked_for_speaks_for_itself(String job, String verdict, Scene scene) {
-        scene.create(FencingTest.JOB, FencingTest.IPMI.replace("timeout: 1m", "timeout: 1h"),
+        scene.create(FencingSteps.JOB_TEMPLATE, FencingSteps.IPMI.replace("timeout: 1m", "timeout: 1h"),
                 GROUP + "  fencing: {stopTimeout: 1h}\n", STATEFUL_SET);
         scene.operator();
         scene.awaitActive(1);
@@ -68,9 +66,9 @@ public class NodeLossTest {
                 .getItems().stream().anyMatch(j -> Objects.equals(j.getStatus().getReady(), 1)));
         scene.node(1).resume();
         scene.until("the node is heard of", s -> s.group().getStatus().owners().getFirst().vote() == Vote.Counted);
-        FencingTest.endJob(scene, job);
+        FencingSteps.endJob(scene, job);
 
-        scene.until("the fence is " + verdict, s -> FencingTest.succeeded(s).orElseThrow().equals(verdict));
+        scene.until("the fence is " + verdict, s -> FencingSteps.succeededReason(s).orElseThrow().equals(verdict));
         assertThat(scene.pods()).filteredOn(p -> !Scene.ofJob(p)).singleElement()
                 .returns(first, p -> p.getMetadata().getUid());
         scene.kubectl("label", "pod", "db-0", "kwok.quorate.io/slow-stop-");
@@ -110,7 +108,7 @@ public class NodeLossTest {
 
     /** @param labels of the pod, before it is deleted: KWOK hears of one after the other */
     private static Pod boundJustBeforeTheLoss(Scene scene, String... labels) {
-        scene.create(PERSON, GROUP, STATEFUL_SET);
+        scene.create(FencingSteps.PERSON, GROUP, STATEFUL_SET);
         var opening = Breakpoints.before(Breakpoints.opening());
         scene.operator(opening);
         opening.await();
@@ -204,7 +202,7 @@ public class NodeLossTest {
 
     @Test
     void b5_a_machine_that_is_gone_with_its_node_is_asked_for_at_its_provider(Scene scene) {
-        scene.create(FencingTest.JOB, """
+        scene.create(FencingSteps.JOB_TEMPLATE, """
                 apiVersion: quorate.io/v1alpha1
                 kind: FencingMethod
                 metadata: {name: $0-provider, labels: {quorate.io/operator: $0}}
@@ -233,7 +231,7 @@ public class NodeLossTest {
 
     @Test
     void b6_a_stop_that_hangs_on_a_node_that_answers_makes_the_node_be_fenced(Scene scene) {
-        scene.create(PERSON, GROUP + "  fencing: {stopTimeout: 0s}\n", STATEFUL_SET);
+        scene.create(FencingSteps.PERSON, GROUP + "  fencing: {stopTimeout: 0s}\n", STATEFUL_SET);
         scene.operator();
         scene.awaitActive(1);
         scene.kubectl("label", "pod", "db-0", "kwok.quorate.io/slow-stop=true");
@@ -253,7 +251,7 @@ public class NodeLossTest {
     void a_node_that_renews_its_lease_less_often_is_not_lost_between_two_renewals(Scene scene) {
         try (var slow = new KwokNode(scene.plane(), scene.namespace() + "-slow", Duration.ofSeconds(15))) {
             KwokNode.bootAll(List.of(slow));
-            scene.create(PERSON, GROUP.replace("$1", slow.name()), STATEFUL_SET);
+            scene.create(FencingSteps.PERSON, GROUP.replace("$1", slow.name()), STATEFUL_SET);
             scene.operator(TestOperator.settings(scene.namespace(), Duration.ofSeconds(12), Duration.ZERO));
             scene.until("it is active there", s -> s.activeNode("db").equals(slow.name()));
             var first = scene.pod().getMetadata().getUid();

@@ -8,6 +8,7 @@ import io.quorate.api.v1alpha1.Names;
 import io.quorate.e2e.fixture.ApiVersion;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.SampleWorkloads;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.fixture.TestOperator;
@@ -20,27 +21,11 @@ import org.junit.jupiter.api.Test;
 /** How a workload comes under a group, and leaves it. */
 @OnCluster
 @Sampled(affectedBy = Area.OPERATOR, limit = 3)
-public class GroupLifeTest {
-
-    /** On node 2, under no group. */
-    public static final String RUNNING = """
-            apiVersion: apps/v1
-            kind: StatefulSet
-            metadata: {name: db}
-            spec:
-              serviceName: db
-              updateStrategy: {type: OnDelete}
-              selector: {matchLabels: {app: db}}
-              template:
-                metadata: {labels: {app: db}}
-                spec:
-                  nodeSelector: {kubernetes.io/hostname: $2}
-                  containers: [{name: app, image: none}]
-            """;
+class GroupLifeTest {
 
     @Test
     void a_database_that_runs_already_is_adopted_without_a_restart(Scene scene) {
-        scene.create(RUNNING);
+        scene.create(SampleWorkloads.UNGROUPED_STATEFUL_SET);
         scene.until("it runs", s -> Scene.ready(s.pod()));
         var uid = scene.pod().getMetadata().getUid();
         scene.kubectlAs("editor", "label", "pod", "db-0", "quorate.io/group=db");
@@ -49,7 +34,7 @@ public class GroupLifeTest {
         assertThat(scene.awaitReason("Stalled", "InvalidWorkload"))
                 .contains("StatefulSet db: spec.template.metadata.labels lacks quorate.io/group: db");
 
-        label(scene);
+        SampleWorkloads.addToGroup(scene);
 
         scene.awaitActive(2);
         assertThat(scene.pod().getMetadata().getUid()).isEqualTo(uid);
@@ -62,10 +47,10 @@ public class GroupLifeTest {
 
     @Test
     void a_pod_is_adopted_only_once_no_partition_keeps_the_template_without_the_label(Scene scene) {
-        scene.create(RUNNING.replace("type: OnDelete", "rollingUpdate: {partition: 1}"), GROUP);
+        scene.create(SampleWorkloads.UNGROUPED_STATEFUL_SET.replace("type: OnDelete", "rollingUpdate: {partition: 1}"), GROUP);
         scene.until("it runs", s -> Scene.ready(s.pod()));
         var uid = scene.pod().getMetadata().getUid();
-        label(scene);
+        SampleWorkloads.addToGroup(scene);
         scene.kubectlAs("editor", "label", "pod", "db-0", "quorate.io/group=db");
         scene.operator();
         assertThat(scene.awaitReason("Stalled", "InvalidWorkload")).contains("partition is 1");
@@ -93,18 +78,13 @@ public class GroupLifeTest {
         scene.awaitActive(2);
     }
 
-    public static void label(Scene scene) {
-        scene.kubectl("patch", "statefulset", "db", "--type=merge", "-p",
-                "{\"spec\":{\"template\":{\"metadata\":{\"labels\":{\"quorate.io/group\":\"db\"}}}}}");
-    }
-
     @Test
     void a_database_comes_into_a_group_and_out_again_without_a_restart(Scene scene) {
-        scene.create(RUNNING, GROUP);
+        scene.create(SampleWorkloads.UNGROUPED_STATEFUL_SET, GROUP);
         scene.operator();
         scene.until("it runs", s -> Scene.ready(s.pod()));
         var uid = scene.pod().getMetadata().getUid();
-        label(scene);
+        SampleWorkloads.addToGroup(scene);
         scene.kubectlAs("editor", "label", "pod", "db-0", "quorate.io/group=db");
         scene.awaitActive(2);
         assertThat(scene.pod().getMetadata().getUid()).isEqualTo(uid);
@@ -120,7 +100,7 @@ public class GroupLifeTest {
 
     @Test
     void a_database_that_runs_where_the_group_may_not_is_reported_and_left_alone(Scene scene) {
-        scene.create(RUNNING.replace("$2", "$3"), GROUP.replace(", $3", ""));
+        scene.create(SampleWorkloads.UNGROUPED_STATEFUL_SET.replace("$2", "$3"), GROUP.replace(", $3", ""));
         scene.until("it runs", s -> Scene.ready(s.pod()));
         var uid = scene.pod().getMetadata().getUid();
         scene.kubectlAs("editor", "label", "pod", "db-0", "quorate.io/group=db");

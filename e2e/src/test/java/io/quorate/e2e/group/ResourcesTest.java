@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.SampleWorkloads;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.kwok.KwokNode;
 import java.util.List;
@@ -178,7 +179,7 @@ class ResourcesTest {
     /** It is deleted as soon as it has ended, well or not. */
     @Test
     void what_comes_after_a_job_starts_only_if_that_had_succeeded_before_it_went(Scene scene) {
-        var job = of("schema", WorkloadsTest.JOB).replace("podReplacementPolicy: Failed", "ttlSecondsAfterFinished: 0");
+        var job = of("schema", SampleWorkloads.JOB).replace("podReplacementPolicy: Failed", "ttlSecondsAfterFinished: 0");
         scene.create(GROUP + "  resources: [{name: schema}, {name: db, after: [schema]}]\n",
                 job.replace("labels: {", "labels: {kwok.quorate.io/never-ready: 'true', "));
         scene.operator();
@@ -207,7 +208,7 @@ class ResourcesTest {
                   - {name: db, after: [schema]}
                 """;
         scene.create(group.formatted("db"), DATABASE,
-                WorkloadsTest.JOB.replace("quorate.io/group: db", "kwok.quorate.io/done: 'true'"));
+                SampleWorkloads.JOB.replace("quorate.io/group: db", "kwok.quorate.io/done: 'true'"));
         scene.operator();
         scene.awaitActive(1);
         scene.kubectl("delete", "job", "db");

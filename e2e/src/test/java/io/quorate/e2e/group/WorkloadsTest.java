@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.SampleWorkloads;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.kwok.KwokNode;
 import org.junit.jupiter.api.Test;
@@ -14,23 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What else than a StatefulSet may make the pods of a group, and how they come under it. */
 @OnCluster
-public class WorkloadsTest {
+class WorkloadsTest {
 
-    public static final String JOB = """
-            apiVersion: batch/v1
-            kind: Job
-            metadata: {name: db}
-            spec:
-              podReplacementPolicy: Failed
-              podFailurePolicy: {rules: [{action: Ignore, onPodConditions: [{type: DisruptionTarget}]}]}
-              template:
-                metadata:
-                  labels: {quorate.io/group: db}
-                spec:
-                  restartPolicy: Never
-                  terminationGracePeriodSeconds: 5
-                  containers: [{name: app, image: none}]
-            """;
     private static final String CRON = """
             apiVersion: batch/v1
             kind: CronJob
@@ -60,7 +46,7 @@ public class WorkloadsTest {
 
     @Test
     void a_job_runs_on_one_node_follows_to_the_next_and_ends(Scene scene) {
-        scene.create(GROUP, JOB);
+        scene.create(GROUP, SampleWorkloads.JOB);
         scene.operator();
         awaitReady(scene, 1);
 
@@ -118,7 +104,7 @@ public class WorkloadsTest {
 
     @Test
     void a_job_that_comes_together_with_a_deployment_waits_beside_it(Scene scene) {
-        scene.create(DEPLOYMENT, JOB.replace("name: db}", "name: hook}"));
+        scene.create(DEPLOYMENT, SampleWorkloads.JOB.replace("name: db}", "name: hook}"));
         scene.until("both wait", s -> s.pods().size() == 2 && s.pods().stream().allMatch(Scene::gated));
         scene.create(GROUP);
         scene.operator();
@@ -156,7 +142,7 @@ public class WorkloadsTest {
         scene.until("the quota counts",
                 s -> s.kubectl("get", "resourcequota", "none", "-o", "jsonpath={.status.hard.pods}")
                         .equals("0"));
-        scene.create(GROUP, kind.equals("Job") ? JOB : Scene.STATEFUL_SET);
+        scene.create(GROUP, kind.equals("Job") ? SampleWorkloads.JOB : Scene.STATEFUL_SET);
         scene.operator();
 
         assertThat(scene.awaitReason("Stalled", "PodRefused")).contains(kind + " db", "exceeded quota");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.fixture.ApiVersion;
+import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.HelmHook;
 import io.quorate.e2e.fixture.OnOwnCluster;
 import io.quorate.e2e.process.CommandFailed;
@@ -26,7 +27,7 @@ class ApplyCrdsTest {
 
     @BeforeEach
     void rights(ControlPlane plane) throws IOException {
-        var hook = ChartTest.template(plane, "--show-only", "templates/upgrade.yaml");
+        var hook = HelmChart.template(plane, "--show-only", "templates/upgrade.yaml");
         plane.kubectl("apply", "-f",
                 Files.writeString(plane.dir().resolve("rights.yaml"), Stream.of(hook.split("---\n"))
                         .filter(object -> !object.contains("kind: Job")).collect(Collectors.joining("---\n")))

@@ -24,13 +24,10 @@ import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.fixture.Cluster;
+import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.process.CommandFailed;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,9 +39,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What helm makes of the chart's values, and whether the API server would take it. */
 @OnCluster
-public class ChartTest {
+class ChartTest {
 
-    private static final String CHART = Path.of("../charts/quorate").toAbsolutePath().toString();
     private static final List<String> OF_PODS = List.of("quorate-binding", "quorate-epoch", "quorate-gate",
             "quorate-gate-check", "quorate-gate-opening", "quorate-gate-required", "quorate-group-labels",
             "quorate-last-word", "quorate-operator-pods", "quorate-stop-proof");
@@ -53,7 +49,7 @@ public class ChartTest {
 
     @Test
     void with_the_default_values_two_replicas_look_after_all_namespaces(ControlPlane plane) throws IOException {
-        var made = rendered(plane);
+        var made = HelmChart.dryRun(plane);
 
         var deployment = one(made, Deployment.class, "quorate");
         assertThat(deployment.getSpec().getReplicas()).isEqualTo(2);
@@ -88,7 +84,7 @@ public class ChartTest {
     @Test
     void with_watched_namespaces_rights_and_policies_hold_there_and_nowhere_else(ControlPlane plane)
             throws IOException {
-        var made = rendered(plane, "--set", "watchNamespaces={kube-public,default}");
+        var made = HelmChart.dryRun(plane, "--set", "watchNamespaces={kube-public,default}");
 
         assertThat(one(made, Deployment.class, "quorate").getSpec().getTemplate().getSpec().getContainers().getFirst()
                 .getEnv()).extracting(EnvVar::getValue).contains("kube-public,default");
@@ -113,7 +109,7 @@ public class ChartTest {
             "OpenShift, '', security.openshift.io/v1, "})
     void it_runs_as_the_user_that_the_platform_permits(String platform, String suffix, String api, Long user,
             ControlPlane plane) throws IOException {
-        var made = rendered(plane, "--kube-version", version(plane) + suffix, "--api-versions", api);
+        var made = HelmChart.dryRun(plane, "--kube-version", HelmChart.kubeVersion(plane) + suffix, "--api-versions", api);
 
         assertThat(List.of(one(made, Deployment.class, "quorate").getSpec().getTemplate().getSpec(),
                 one(made, Job.class, "quorate-check-uninstall").getSpec().getTemplate().getSpec())).as(platform)
@@ -124,7 +120,7 @@ public class ChartTest {
     /** Else OpenShift makes no pod that uses the host's network. */
     @Test
     void agents_may_do_on_OpenShift_what_they_need(ControlPlane plane) throws IOException {
-        var made = rendered(plane, "--set", "agent.enabled=true", "--api-versions", "security.openshift.io/v1");
+        var made = HelmChart.dryRun(plane, "--set", "agent.enabled=true", "--api-versions", "security.openshift.io/v1");
 
         assertThat(one(made, RoleBinding.class, "quorate-agent").getRoleRef().getName())
                 .isEqualTo("system:openshift:scc:privileged");
@@ -132,16 +128,16 @@ public class ChartTest {
 
     @Test
     void agents_look_for_the_kubelet_where_the_platform_has_it(ControlPlane plane) throws IOException {
-        looksIn("/var/lib/kubelet", rendered(plane));
-        looksIn("/data/kubelet", rendered(plane, "--set", "agent.kubeletFolder=/data/kubelet"));
-        looksIn("/var/lib/k0s/kubelet", rendered(plane, "--kube-version", version(plane) + "+k0s"));
+        looksIn("/var/lib/kubelet", HelmChart.dryRun(plane));
+        looksIn("/data/kubelet", HelmChart.dryRun(plane, "--set", "agent.kubeletFolder=/data/kubelet"));
+        looksIn("/var/lib/k0s/kubelet", HelmChart.dryRun(plane, "--kube-version", HelmChart.kubeVersion(plane) + "+k0s"));
 
         var nodes = plane.client().nodes();
         var microK8s = new NodeBuilder().withNewMetadata().withName("micro").addToLabels("microk8s.io/cluster", "true")
                 .endMetadata().build();
         nodes.resource(microK8s).create();
         try {
-            looksIn("/var/snap/microk8s/common/var/lib/kubelet", rendered(plane, "--dry-run=server"));
+            looksIn("/var/snap/microk8s/common/var/lib/kubelet", HelmChart.dryRun(plane, "--dry-run=server"));
         } finally {
             nodes.resource(microK8s).delete();
         }
@@ -160,16 +156,16 @@ public class ChartTest {
     @Test
     void the_network_policy_allows_all_ingress_to_the_operator_unless_it_is_disabled(ControlPlane plane)
             throws IOException {
-        var policy = one(rendered(plane), NetworkPolicy.class, "quorate").getSpec();
+        var policy = one(HelmChart.dryRun(plane), NetworkPolicy.class, "quorate").getSpec();
 
         assertThat(policy.getPodSelector().getMatchLabels()).containsEntry("app.kubernetes.io/component", "operator");
         assertThat(policy.getIngress()).containsExactly(new NetworkPolicyIngressRule());
-        assertThat(named(rendered(plane, "--set", "networkPolicy.enabled=false"), "NetworkPolicy")).isEmpty();
+        assertThat(named(HelmChart.dryRun(plane, "--set", "networkPolicy.enabled=false"), "NetworkPolicy")).isEmpty();
     }
 
     @Test
     void the_operator_and_the_agents_have_separate_log_levels(ControlPlane plane) throws IOException {
-        assertThat(logLevels(rendered(plane, "--set", "operator.logLevel=debug,agent.logLevel=warn")))
+        assertThat(logLevels(HelmChart.dryRun(plane, "--set", "operator.logLevel=debug,agent.logLevel=warn")))
                 .isEqualTo(Map.of("operator", "debug", "agent", "warn", "guard", "warn"));
     }
 
@@ -178,8 +174,8 @@ public class ChartTest {
     void values_that_an_older_release_did_not_have_get_their_defaults(ControlPlane plane) throws IOException {
         var absent = new String[]{"--set", "operator.logLevel=null,agent.logLevel=null,networkPolicy=null"};
 
-        assertThat(template(plane, absent)).isEqualTo(template(plane));
-        assertThat(logLevels(rendered(plane, absent)))
+        assertThat(HelmChart.template(plane, absent)).isEqualTo(HelmChart.template(plane));
+        assertThat(logLevels(HelmChart.dryRun(plane, absent)))
                 .isEqualTo(Map.of("operator", "info", "agent", "info", "guard", "info"));
     }
 
@@ -194,7 +190,7 @@ public class ChartTest {
 
     @Test
     void every_policy_is_bound_and_denies(ControlPlane plane) throws IOException {
-        var made = rendered(plane);
+        var made = HelmChart.dryRun(plane);
 
         var policies = named(made, "AdmissionPolicy");
         assertThat(policies).contains("quorate-gate-required", "quorate-fences").containsAll(OF_RECORDS);
@@ -206,7 +202,7 @@ public class ChartTest {
     /** Elsewhere nobody has the rights of the webhook, and it is not there. */
     @Test
     void before_kubernetes_1_36_the_operator_puts_on_the_gate(ControlPlane plane) throws IOException {
-        var made = rendered(plane, "--kube-version", "1.35.3", "--set", "watchNamespaces={kube-public,default}");
+        var made = HelmChart.dryRun(plane, "--kube-version", "1.35.3", "--set", "watchNamespaces={kube-public,default}");
 
         var webhook = one(made, MutatingWebhookConfiguration.class, "quorate-gate").getWebhooks().getFirst();
         assertThat(webhook.getFailurePolicy()).isEqualTo("Fail");
@@ -218,16 +214,16 @@ public class ChartTest {
         assertThat(named(made, "AdmissionPolicy")).doesNotContain("quorate-gate").contains("quorate-gate-required");
         assertThat(one(made, Deployment.class, "quorate").getSpec().getTemplate().getSpec().getContainers().getFirst()
                 .getEnv()).extracting(EnvVar::getName).contains("QUORATE_WEBHOOK_PORT");
-        assertThat(template(plane, "--kube-version", "1.36.0")).doesNotContain("QUORATE_WEBHOOK_PORT",
+        assertThat(HelmChart.template(plane, "--kube-version", "1.36.0")).doesNotContain("QUORATE_WEBHOOK_PORT",
                 "MutatingWebhookConfiguration");
     }
 
     @Test
     void a_way_to_put_on_the_gate_that_cannot_work_is_refused(ControlPlane plane) {
-        assertThatThrownBy(() -> template(plane, "--set", "admission.gate=Policy", "--kube-version", "1.35.3"))
+        assertThatThrownBy(() -> HelmChart.template(plane, "--set", "admission.gate=Policy", "--kube-version", "1.35.3"))
                 .hasMessageContaining("admission.gate: \"Policy\" requires Kubernetes 1.36 or later,"
                         + " but the cluster runs v1.35.3; use Auto");
-        assertThatThrownBy(() -> template(plane, "--set", "admission.gate=Webhook,operator.enabled=false"))
+        assertThatThrownBy(() -> HelmChart.template(plane, "--set", "admission.gate=Webhook,operator.enabled=false"))
                 .hasMessageContaining("admission.webhookURL: is required when the operator runs outside the cluster");
     }
 
@@ -255,27 +251,8 @@ public class ChartTest {
             "watchNamespaces={shop,shop} | '/watchNamespaces': items at 0 and 1 are equal",
             "operatr.enabled=true | additional properties 'operatr' not allowed"})
     void a_wrong_value_is_refused_before_anything_is_installed(String value, String told, ControlPlane plane) {
-        assertThatThrownBy(() -> template(plane, "--set", value)).isInstanceOf(CommandFailed.class)
+        assertThatThrownBy(() -> HelmChart.template(plane, "--set", value)).isInstanceOf(CommandFailed.class)
                 .hasMessageContaining(told);
-    }
-
-    /** Without asking the cluster; of two values that say the same the last one counts. */
-    public static String template(ControlPlane plane, String... values) {
-        return plane.helm(Stream.concat(Stream.of("template", "quorate", CHART, "--namespace",
-                Cluster.INSTALLED, "--kube-version", version(plane)), Stream.of(values)).toArray(String[]::new));
-    }
-
-    private static String version(ControlPlane plane) {
-        return plane.client().getKubernetesVersion().getGitVersion();
-    }
-
-    /** As the API server would take it from Helm: field by field, defaults included; nothing is changed. */
-    static List<HasMetadata> rendered(ControlPlane plane, String... values) throws IOException {
-        var file = Files.createTempFile(plane.dir(), "chart", ".yaml");
-        Files.writeString(file, template(plane, values));
-        var taken = plane.kubectl("apply", "--server-side", "--force-conflicts", "--field-manager=helm",
-                "--dry-run=server", "-o", "json", "-f", file.toString());
-        return plane.client().load(new ByteArrayInputStream(taken.getBytes(StandardCharsets.UTF_8))).items();
     }
 
     private static <T extends HasMetadata> List<T> all(List<HasMetadata> made, Class<T> type, String name) {

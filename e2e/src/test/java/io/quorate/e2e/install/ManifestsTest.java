@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.quorate.e2e.cluster.ControlPlane;
+import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.process.Command;
 import java.io.ByteArrayInputStream;
@@ -27,7 +28,7 @@ class ManifestsTest {
     /** Rewrite with {@code mvn -pl e2e -am test -Dtest=ManifestsTest -Dquorate.manifests.write=true}. */
     @Test
     void they_are_what_the_chart_makes_of_its_default_values(ControlPlane plane) throws IOException {
-        var made = ChartTest.template(plane, "--kube-version", "1.36.0", "--include-crds", "--no-hooks");
+        var made = HelmChart.template(plane, "--kube-version", "1.36.0", "--include-crds", "--no-hooks");
         var checkedIn = CHECKOUT.resolve("manifests/quorate.yaml");
         if (Boolean.getBoolean("quorate.manifests.write")) {
             Files.writeString(checkedIn, made);

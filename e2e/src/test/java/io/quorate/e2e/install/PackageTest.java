@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.e2e.cluster.ControlPlane;
-import io.quorate.e2e.faults.CrashTest;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.OperatorSetup;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.process.ChildProcess;
 import io.quorate.e2e.process.Command;
@@ -39,7 +39,7 @@ class PackageTest {
 
     @Test
     void the_image_runs_a_group_and_says_that_it_works(Scene scene) throws IOException {
-        scene.create(CrashTest.ELECTION, GROUP, STATEFUL_SET);
+        scene.create(OperatorSetup.LEADER_ELECTION_RBAC, GROUP, STATEFUL_SET);
         var log = scene.plane().log("image-" + scene.namespace());
         var operator = ChildProcess.start("image", inImage(scene), Map.of(), log);
         try {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.quorate.e2e.cluster.ControlPlane;
+import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.OnCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,7 +69,7 @@ class ReleasedApiTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("charts")
     void each_value_of_the_chart_does_what_it_did(Path rendered, ControlPlane plane) throws IOException {
-        var now = objects(ChartTest.template(plane, "--kube-version", "1.37.2", "-f",
+        var now = objects(HelmChart.template(plane, "--kube-version", "1.37.2", "-f",
                 rendered.resolveSibling("every-value.yaml").toString()));
 
         assertThat(objects(Files.readString(rendered))).isNotEmpty().allSatisfy((name, before) -> assertThat(

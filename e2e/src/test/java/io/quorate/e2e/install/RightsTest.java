@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.Relocation;
-import io.quorate.e2e.admission.WebhookTest;
-import io.quorate.e2e.fencing.FencingTest;
 import io.quorate.e2e.fixture.Asked;
 import io.quorate.e2e.fixture.Cluster;
+import io.quorate.e2e.fixture.FencingSteps;
+import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.OnOwnCluster;
 import io.quorate.e2e.fixture.Right;
 import io.quorate.e2e.fixture.Scene;
@@ -118,9 +118,9 @@ class RightsTest {
     @Test
     void each_right_that_the_chart_grants_is_used_and_none_is_missing(Scene scene)
             throws IOException {
-        scene.create(VOLUME.formatted(scene.namespace()), WORKLOADS, RESOURCES, FencingTest.METHOD.formatted("ipmi", 10,
+        scene.create(VOLUME.formatted(scene.namespace()), WORKLOADS, RESOURCES, FencingSteps.METHOD.formatted("ipmi", 10,
                 "type: Job\n  job: {podTemplate: $1}\n  outOfService: AfterFence").replace("$0", Cluster.INSTALLED),
-                FencingTest.METHOD.replace("$1", "$2").formatted("ipmi", 10, "type: Job\n  job: {podTemplate: $2}")
+                FencingSteps.METHOD.replace("$1", "$2").formatted("ipmi", 10, "type: Job\n  job: {podTemplate: $2}")
                         .replace("$0", Cluster.INSTALLED));
         scene.createIn(Cluster.INSTALLED, TEMPLATE.formatted("$1", "$2"), TEMPLATE.formatted("$2", "nobody"));
         var operator = scene.operator(TestOperator.installed(scene.namespace(), Optional.of("rights")),
@@ -172,11 +172,11 @@ class RightsTest {
         assertThat(unused).isNotEmpty().containsAll(NEVER_REQUESTED.keySet());
         unused.removeAll(NEVER_REQUESTED.keySet());
         unused.removeIf(right -> used.stream().anyMatch(right::covers));
-        unused.removeIf(right -> WebhookTest.RIGHTS.contains(right.what()));
+        unused.removeIf(right -> HelmChart.WEBHOOK_RESOURCES.contains(right.what()));
         assertThat(unused).as("granted, and not used").isEmpty();
 
         // It looks after this namespace alone: the Roles that the chart makes for that are enough too.
-        var narrow = ChartTest.rendered(scene.plane(), "--set", "watchNamespaces={" + scene.namespace() + "}", "--set",
+        var narrow = HelmChart.dryRun(scene.plane(), "--set", "watchNamespaces={" + scene.namespace() + "}", "--set",
                 "fencing.outOfService=true").stream().filter(r -> !PEOPLES.contains(r.getMetadata().getName()))
                 .flatMap(Right::of).toList();
         used.removeIf(right -> right.what().startsWith("authorization.k8s.io/"));

@@ -3,6 +3,7 @@ package io.quorate.e2e.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.e2e.fixture.Processes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A child's end: its own, asked for, and with this JVM. */
-public class ChildProcessTest {
+class ChildProcessTest {
     private static final String WITH_CHILD = "sleep 600 & wait";
 
     @TempDir
@@ -55,7 +56,7 @@ public class ChildProcessTest {
 
             parent.destroyForcibly();
 
-            await().atMost(Duration.ofSeconds(30)).until(() -> all.stream().noneMatch(ChildProcessTest::runs));
+            await().atMost(Duration.ofSeconds(30)).until(() -> all.stream().noneMatch(Processes::isRunning));
         } finally {
             parent.destroyForcibly();
         }
@@ -82,7 +83,7 @@ public class ChildProcessTest {
 
         child.kill();
 
-        await().atMost(Duration.ofSeconds(30)).until(() -> started.stream().noneMatch(ChildProcessTest::runs));
+        await().atMost(Duration.ofSeconds(30)).until(() -> started.stream().noneMatch(Processes::isRunning));
     }
 
     @Test
@@ -107,9 +108,6 @@ public class ChildProcessTest {
     }
 
     // What has ended, and waits for a busy or missing init to take notice, has no program any more.
-    public static boolean runs(ProcessHandle process) {
-        return process.isAlive() && process.info().command().isPresent();
-    }
 
     private static ProcessHandle child(String pid) {
         return ProcessHandle.of(Long.parseLong(pid)).orElseThrow();

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.quorate.e2e.cluster.OperatorProcess;
-import io.quorate.e2e.faults.CrashTest;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.Line;
 import io.quorate.e2e.fixture.Metrics;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.OperatorSetup;
 import io.quorate.e2e.fixture.Prometheus;
 import io.quorate.e2e.fixture.PrometheusPrebuild;
 import io.quorate.e2e.fixture.Scene;
@@ -88,8 +88,8 @@ class AlertsTest {
     }
 
     private static OperatorProcess operator(Scene scene, Line line, int port) {
-        scene.create(CrashTest.ELECTION, GROUP, STATEFUL_SET);
-        var settings = new HashMap<>(CrashTest.settings(scene));
+        scene.create(OperatorSetup.LEADER_ELECTION_RBAC, GROUP, STATEFUL_SET);
+        var settings = new HashMap<>(OperatorSetup.environment(scene));
         settings.put("QUORATE_HTTP_PORT", Integer.toString(port));
         settings.put("KUBECONFIG", line.over(scene.plane().serviceAccountKubeconfig(Cluster.INSTALLED, "quorate"))
                 .toString());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.e2e.cluster.ControlPlane;
-import io.quorate.e2e.fencing.FencingTest;
+import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Scene;
 import java.io.IOException;
@@ -97,7 +97,7 @@ class ExamplesTest {
 
     @Test
     void a_node_with_the_label_of_the_method_is_fenced_by_its_job(Scene scene) throws IOException {
-        scene.create(FencingTest.RIGHTS);
+        scene.create(FencingSteps.JOB_RBAC);
         apply(scene, "fencing-method.yaml");
         scene.kubectl("label", "node", "$1", "fencing=ipmi");
         apply(scene, "fenced-group.yaml");
@@ -105,9 +105,9 @@ class ExamplesTest {
         scene.until("the group is at home", s -> ready(s) && active(s, 1));
 
         scene.node(1).crash();
-        scene.until("a fencing Job runs", s -> FencingTest.jobPod(s).isPresent());
+        scene.until("a fencing Job runs", s -> FencingSteps.jobPod(s).isPresent());
         var job = scene.client().pods().inNamespace(scene.namespace())
-                .withName(FencingTest.jobPod(scene).orElseThrow()).get();
+                .withName(FencingSteps.jobPod(scene).orElseThrow()).get();
         assertThat(job.getSpec().getContainers()).singleElement().satisfies(
                 c -> assertThat(c.getImage()).isEqualTo("registry.example.com/fence-agents:1"),
                 c -> assertThat(c.getEnv()).anyMatch(e -> e.getName().equals("QUORATE_NODE")

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.quorate.e2e.cluster.ControlPlane;
+import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.install.ChartTest;
 import io.quorate.e2e.process.CommandFailed;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -88,7 +88,7 @@ class MonitoringTest {
     }
 
     private static List<HasMetadata> made(ControlPlane plane, String... values) {
-        var text = ChartTest.template(plane, values);
+        var text = HelmChart.template(plane, values);
         return plane.client().load(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))).items();
     }
 
