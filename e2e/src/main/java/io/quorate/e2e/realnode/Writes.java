@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** What the instances of one group wrote to the file they share: who, where, under which epoch, when. */
@@ -75,6 +76,27 @@ public record Writes(Path file) {
         var lines = lines().stream().filter(l -> l.uid().equals(since.uid()) && l.nanos() >= since.nanos()).toList();
         return IntStream.range(1, lines.size()).mapToObj(i -> lines.get(i - 1).until(lines.get(i)))
                 .max(Comparator.naturalOrder()).orElse(Duration.ZERO);
+    }
+
+    /**
+     * Returns how long a pod kept writing after another pod had begun: the time from its first to its last line that
+     * follows a line of another pod, or zero if there is no such line.
+     *
+     * <p>The pod's own timestamps are not used. The clock of a paused machine may have stopped, may be stepped when the
+     * machine resumes, and may have been read before the pause for a line that is written after it. Each line is instead
+     * dated by the other pod's line that precedes it in the file, which is accurate to one write interval.
+     */
+    public Duration overlapOf(String uid) {
+        var preceding = new ArrayList<Line>();
+        var latestOfOther = Optional.<Line>empty();
+        for (var line : lines().stream().dropWhile(l -> !l.uid().equals(uid)).toList()) {
+            if (line.uid().equals(uid)) {
+                latestOfOther.ifPresent(preceding::add);
+            } else {
+                latestOfOther = Optional.of(line);
+            }
+        }
+        return preceding.isEmpty() ? Duration.ZERO : preceding.getFirst().until(preceding.getLast());
     }
 
     /** Who wrote, in order, and again whenever another one had written in between. */

@@ -2,6 +2,7 @@ package io.quorate.e2e.realnodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.quorate.e2e.cluster.Groups;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.Sampled;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What agents cost while ten groups run on a node, and nothing happens. */
+/** Measures the memory, CPU time and API writes of idle agents while ten groups run on one node. */
 @OnRealNodes
 @Sampled(affectedBy = Area.AGENT, limit = 1)
 class AgentCostTest {
@@ -53,7 +54,7 @@ class AgentCostTest {
     static Path dir;
 
     @Test
-    void agents_at_rest_cause_no_write_to_the_api_server() throws IOException {
+    void idle_agents_stay_within_their_memory_requests_and_cause_no_api_writes() throws IOException {
         try (var nodes = new NodesWithAgents(dir, "unused")) {
             var plane = nodes.cluster.plane();
             var manifest = IntStream.range(0, GROUPS).mapToObj(i -> GROUP.formatted(i, RealNode.IMAGE))
@@ -62,65 +63,81 @@ class AgentCostTest {
             plane.kubectl("apply", "-n", "cost", "-f", Files.writeString(dir.resolve("groups.yaml"), manifest)
                     .toString());
             var groups = new Groups(plane.client(), "cost");
-            Awaitility.await("all groups have votes to lose").atMost(Duration.ofMinutes(2)).ignoreExceptions()
+            Awaitility.await("all groups are protected by self-fencing").atMost(Duration.ofMinutes(2)).ignoreExceptions()
                     .until(() -> IntStream.range(0, GROUPS).allMatch(
                             i -> groups.reason("g" + i, "Ready").equals("Active") && groups
                                     .message("g" + i, "ReadyToFailOver").contains("has lost its votes")));
 
+            var daemonSet = plane.client().apps().daemonSets().inNamespace(Cluster.INSTALLED).withName("quorate-agent")
+                    .get();
             var before = plane.audit().mark();
-            // A round takes some 40 s. In the first ones Java still compiles what runs often.
+            // A round takes about 40 s. During the first rounds, the JIT compiler is still active.
             for (var round = 1; round <= Integer.getInteger("rounds", 2); round++) {
-                var asked = nodes.cluster.questions();
-                var agent = new Spent("io.quorate.agent.Main");
-                var guard = new Spent("io.quorate.agent.Guard");
-                Awaitility.await("each agent has asked the operator again").atMost(Duration.ofMinutes(2))
-                        .until(() -> nodes.cluster.questions() >= asked + 6);
-                System.out.printf("with %d groups an agent has %s; its guard has %s: round %d%n", GROUPS, agent, guard,
-                        round);
+                var syncsBefore = nodes.cluster.questions();
+                var agent = new ResourceUsage("io.quorate.agent.Main");
+                var guard = new ResourceUsage("io.quorate.agent.Guard");
+                Awaitility.await("each agent has synced with the operator again").atMost(Duration.ofMinutes(2))
+                        .until(() -> nodes.cluster.questions() >= syncsBefore + 6);
+                System.out.printf("Round %d with %d groups. Agent: %s. Guard: %s.%n", round, GROUPS, agent, guard);
+                assertThat(agent.maxResidentBytes()).as("resident bytes of the agent").isPositive()
+                        .isLessThanOrEqualTo(memoryRequest(daemonSet, "agent"));
+                assertThat(guard.maxResidentBytes()).as("resident bytes of the guard").isPositive()
+                        .isLessThanOrEqualTo(memoryRequest(daemonSet, "guard"));
             }
             assertThat(plane.audit().since(before)).filteredOn(w -> w.user().contains(Cluster.INSTALLED))
                     .filteredOn(w -> !w.resource().equals("leases")).isEmpty();
         }
     }
 
-    /** Of a program on the three nodes, the one that needs most. */
-    private static final class Spent {
+    /** Returns the memory request of one of the DaemonSet's containers, in bytes. */
+    private static long memoryRequest(DaemonSet daemonSet, String container) {
+        return daemonSet.getSpec().getTemplate().getSpec().getContainers().stream()
+                .filter(c -> c.getName().equals(container)).findFirst().orElseThrow().getResources().getRequests()
+                .get("memory").getNumericalAmount().longValueExact();
+    }
 
-        private final String program;
-        private final long began = System.nanoTime();
+    /** The resource usage of one program since this object was created, as the maximum over the three nodes. */
+    private static final class ResourceUsage {
+
+        private final String mainClass;
+        private final long startNanos = System.nanoTime();
         private final Map<ProcessHandle, Duration> before;
 
-        private Spent(String program) {
-            this.program = program;
-            before = processes().collect(Collectors.toMap(p -> p, Spent::processor));
+        private ResourceUsage(String mainClass) {
+            this.mainClass = mainClass;
+            before = processes().collect(Collectors.toMap(p -> p, ResourceUsage::cpuTime));
         }
 
-        private static Duration processor(ProcessHandle process) {
+        private static Duration cpuTime(ProcessHandle process) {
             return process.info().totalCpuDuration().orElseThrow();
         }
 
         private Stream<ProcessHandle> processes() {
-            return ProcessHandle.allProcesses().filter(p -> p.info().commandLine().filter(c -> c.contains(program))
+            return ProcessHandle.allProcesses().filter(p -> p.info().commandLine().filter(c -> c.contains(mainClass))
                     .filter(c -> c.contains("/quorate/runtime")).isPresent());
         }
 
-        private static long resident(ProcessHandle process) {
+        private static long residentBytes(ProcessHandle process) {
             try (var lines = Files.lines(Path.of("/proc", String.valueOf(process.pid()), "smaps_rollup"))) {
                 return lines.filter(l -> l.startsWith("Rss:")).map(l -> l.replaceAll("\\D", ""))
                         .mapToLong(Long::parseLong)
-                        .sum() / 1024;
+                        .sum() * 1024;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
 
+        long maxResidentBytes() {
+            return before.keySet().stream().mapToLong(ResourceUsage::residentBytes).max().orElseThrow();
+        }
+
         @Override
         public String toString() {
             var all = before.keySet();
-            var most = all.stream().mapToLong(p -> processor(p).minus(before.get(p)).toNanos()).max().orElseThrow();
-            return "%d MiB resident and takes %.2f %% of a core".formatted(
-                    all.stream().mapToLong(Spent::resident).max().orElseThrow(),
-                    100.0 * most / (System.nanoTime() - began));
+            var maxCpuNanos = all.stream().mapToLong(p -> cpuTime(p).minus(before.get(p)).toNanos()).max().orElseThrow();
+            return "%d MiB resident, %.2f %% of a core".formatted(
+                    maxResidentBytes() / (1024 * 1024),
+                    100.0 * maxCpuNanos / (System.nanoTime() - startNanos));
         }
     }
 }

@@ -28,29 +28,29 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** As users run it: by Helm, with the chart's defaults, on nodes that really run containers. */
+/** Installs the operator as users do: with Helm and the chart's defaults, on nodes that run real containers. */
 @OnRealNodes
 @Sampled(affectedBy = Area.IMAGE, limit = 1)
 class OperatorPodTest {
 
     @Test
-    void the_operator_runs_as_two_restricted_pods_and_moves_a_group(
+    void the_operator_runs_as_two_restricted_pods_and_fails_a_group_over(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
-        assumeTrue(Files.exists(OperatorImage.FILES), "no image is made: run mvn -DskipTests -pl dist -am package");
+        assumeTrue(Files.exists(OperatorImage.FILES), "The image has not been built: run mvn -DskipTests -pl dist -am package");
         try (var cluster = RealCluster.plain(dir.resolve("plane"))) {
             cluster.load(programs -> OperatorImage.make(programs, dir));
             var plane = cluster.plane();
             plane.kubectl("create", "namespace", Cluster.INSTALLED);
             plane.kubectl("label", "namespace", Cluster.INSTALLED, "pod-security.kubernetes.io/enforce=restricted");
 
-            var began = Instant.now();
+            var start = Instant.now();
             plane.helm("install", "quorate", "../charts/quorate", "--namespace", Cluster.INSTALLED, "--wait", "--set",
                     "operator.image.repository=" + OperatorImage.REPOSITORY, "--set-string",
                     "operator.image.tag=" + OperatorImage.TAG);
             try (var story = new Story(cluster, "shop")) {
                 story.beginsWithFencing();
-                System.out.printf("from helm install to the first active group: %d s%n",
-                        Duration.between(began, Instant.now()).toSeconds());
+                System.out.printf("From helm install to the first active group: %d s%n",
+                        Duration.between(start, Instant.now()).toSeconds());
                 assertThat(plane.helm("test", "quorate", "--namespace", Cluster.INSTALLED)).contains("Succeeded");
 
                 story.node(1).powerOff();
@@ -62,12 +62,16 @@ class OperatorPodTest {
         }
     }
 
-    /** Nothing can fence. By default all is as the chart has it, and at worst the operator that leads is lost with the node. */
+    /**
+     * No fencing method exists. The first case is the worst one with the chart's defaults: the leading operator is lost
+     * with the node. docs/performance.md states up to 14 s and 7 s for the two cases. The limits allow a little more
+     * than twice that, for a busy machine.
+     */
     @ParameterizedTest(name = "agent.hold: {0}, the leading operator is lost: {1}")
-    @CsvSource({"8s, true", "3s, false"})
-    void a_group_leaves_a_dead_node_by_itself(String hold, boolean leads,
+    @CsvSource({"8s, true, 30", "3s, false, 16"})
+    void a_group_fails_over_from_a_dead_node_in_time_without_fencing(String hold, boolean leaderIsLost, int limitSeconds,
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
-        assumeTrue(Files.exists(OperatorImage.FILES), "no image is made: run mvn -DskipTests -pl dist -am package");
+        assumeTrue(Files.exists(OperatorImage.FILES), "The image has not been built: run mvn -DskipTests -pl dist -am package");
         try (var cluster = RealCluster.plain(dir.resolve("plane")); var _ = agentsService(cluster)) {
             cluster.load(programs -> OperatorImage.make(programs, dir));
             var plane = cluster.plane();
@@ -78,8 +82,8 @@ class OperatorPodTest {
                     "operator.image.repository=" + OperatorImage.REPOSITORY, "--set-string",
                     "operator.image.tag=" + OperatorImage.TAG, "--set", "agent.hold=" + hold);
 
-            var nodes = fromTheLeadersOn(plane);
-            if (!leads) {
+            var nodes = nodesWithLeaderFirst(plane);
+            if (!leaderIsLost) {
                 nodes = nodes.reversed();
             }
             try (var story = new Story(cluster, "shop", nodes)) {
@@ -89,31 +93,39 @@ class OperatorPodTest {
                 story.node(Integer.parseInt(before.node().substring(1))).powerOff();
 
                 story.awaitAnother(before);
-                System.out.printf("from the loss of the node to the first write on another: %.1f s%n", story.writes()
-                        .lastOf(before).until(story.writes().firstOf(story.writes().last())).toMillis() / 1000.0);
+                // Real nodes share the host's clock, so their timestamps are comparable.
+                var writes = story.writes();
+                var failoverTime = writes.lastOf(before).until(writes.firstOf(writes.last()));
+                System.out.printf("From the loss of the node to the first write on the next node: %.1f s%n",
+                        failoverTime.toMillis() / 1000.0);
+                assertThat(failoverTime).as("failover time").isPositive()
+                        .isLessThanOrEqualTo(Duration.ofSeconds(limitSeconds));
                 assertThat(story.evidence()).isEqualTo("SelfFenced");
             }
         }
     }
 
-    /** All nodes; that of the operator that leads is the first. */
-    private static List<String> fromTheLeadersOn(ControlPlane plane) {
+    /** Returns all nodes, starting with the one that runs the leading operator. */
+    private static List<String> nodesWithLeaderFirst(ControlPlane plane) {
         var leader = plane.kubectl("-n", Cluster.INSTALLED, "get", "lease", "quorate", "-o",
                 "jsonpath={.spec.holderIdentity}").replaceFirst("_.*", "");
         var first = plane.kubectl("-n", Cluster.INSTALLED, "get", "pod", leader, "-o", "jsonpath={.spec.nodeName}");
         return Stream.concat(Stream.of(first), ThreeRealNodes.NODES.stream().filter(n -> !n.equals(first))).toList();
     }
 
-    /** There is no kube-proxy, and no DNS: each node knows the Service by name, and here each connection goes to the next operator. */
+    /**
+     * Replaces the agents' Service, because the nodes have neither kube-proxy nor DNS. Each node resolves the name
+     * through /etc/hosts, and a TCP proxy distributes the connections over the operators in turn.
+     */
     private static Line agentsService(RealCluster cluster) {
         var address = cluster.service();
         IntStream.rangeClosed(1, 3).forEach(
                 i -> cluster.node(i).knows("quorate-agents." + Cluster.INSTALLED + ".svc", address));
-        var turn = new AtomicInteger();
+        var connections = new AtomicInteger();
         return new Line(new InetSocketAddress(address, 443), () -> {
             var operators = cluster.plane().client().pods().inNamespace(Cluster.INSTALLED)
                     .withLabel("app.kubernetes.io/component", "operator").list().getItems();
-            var next = operators.get(turn.getAndIncrement() % operators.size());
+            var next = operators.get(connections.getAndIncrement() % operators.size());
             return new InetSocketAddress(next.getStatus().getPodIP(), 8443);
         });
     }

@@ -10,7 +10,6 @@ import io.quorate.e2e.fixture.realnode.Story;
 import io.quorate.e2e.process.Unmet;
 import io.quorate.e2e.realnode.VirtualMachine;
 import io.quorate.e2e.realnode.VirtualNode;
-import io.quorate.e2e.realnode.Writes;
 import io.quorate.sampling.Area;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** An agent on a machine as most users have it, with control groups of version 2; its clock is an hour ahead, and runs 1 % slow. */
+/** Tests the agent on a virtual machine with cgroup v2, whose clock is an hour ahead and runs 1 % slow. */
 @Isolated
 @OnRealNodes
 @Sampled(affectedBy = {Area.FREEZER, Area.VIRTUAL_MACHINE}, limit = 1)
@@ -52,7 +51,7 @@ class VirtualMachineTest {
     }
 
     @AfterAll
-    static void end() {
+    static void shutDown() {
         if (nodes != null) {
             nodes.close();
         }
@@ -63,7 +62,7 @@ class VirtualMachineTest {
     }
 
     @Test
-    void a_group_is_halted_where_its_machine_loses_the_others_and_goes_on_when_they_are_back() {
+    void an_isolated_machine_freezes_the_cgroup_and_thaws_it_when_the_network_returns() {
         try (var story = story("halted")) {
             var before = story.beginsByVotes();
 
@@ -77,7 +76,7 @@ class VirtualMachineTest {
     }
 
     @Test
-    void a_group_leaves_a_machine_that_is_cut_off() {
+    void a_group_fails_over_from_an_isolated_machine() {
         try (var story = story("left")) {
             var before = story.begins();
             story.awaitVotes();
@@ -87,13 +86,16 @@ class VirtualMachineTest {
             story.awaitActiveByVotes(2);
             assertThat(story.writes().turns()).containsExactly(before.uid(), story.writes().last().uid());
             machine.linkUp();
-            story.until("nothing is left of it", () -> !machine.keeps(before.uid()));
+            story.until("the old pod's cgroup is removed", () -> !machine.keeps(before.uid()));
         }
     }
 
-    /** It can't know how long it stood still: until the others tell it, two instances write. */
+    /**
+     * The machine's clock stops during the pause, so two instances write until the agent learns of the failover or the
+     * permit expires. {@link Story#close} asserts the documented limit on that time.
+     */
     @Test
-    void a_machine_that_was_paused_halts_what_runs_elsewhere_by_now() {
+    void a_resumed_machine_stops_the_old_instance_within_the_hold_time() {
         try (var story = story("paused")) {
             var before = story.begins();
             story.awaitVotes();
@@ -101,16 +103,11 @@ class VirtualMachineTest {
             machine.pause();
             story.pardons(before);
             story.awaitActiveByVotes(2);
-            var written = lines(story, before);
             machine.resume();
 
-            story.until("nothing is left of it", () -> !machine.keeps(before.uid()));
-            System.out.printf("after a pause an instance wrote %d lines beside its successor, ten a second%n",
-                    lines(story, before) - written);
+            story.until("the old pod's cgroup is removed", () -> !machine.keeps(before.uid()));
+            System.out.printf("The resumed instance wrote beside its successor for %d ms.%n",
+                    story.writes().overlapOf(before.uid()).toMillis());
         }
-    }
-
-    private static long lines(Story story, Writes.Line one) {
-        return story.writes().lines().stream().filter(line -> line.uid().equals(one.uid())).count();
     }
 }
