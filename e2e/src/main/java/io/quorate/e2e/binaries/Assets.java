@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 record Assets(Path folder) {
     /** The first with MutatingAdmissionPolicy as it is now. */
     private static final int OLDEST_MINOR = 36;
-    private static final String OTHERWISE = ": name a folder with etcd and kube-apiserver 1." + OLDEST_MINOR
-            + " or newer, or unset KUBEBUILDER_ASSETS, and they are built";
+    private static final String OTHERWISE = ": set it to a directory with etcd and kube-apiserver 1." + OLDEST_MINOR
+            + " or newer, or unset it to build them from source";
 
     /** @throws Unmet when etcd or kube-apiserver is not there, or too old */
     Assets {
@@ -31,7 +31,7 @@ record Assets(Path folder) {
         var version = version(folder.resolve("kube-apiserver"));
         var minor = Pattern.compile("v1\\.(\\d+)").matcher(version);
         if (!minor.find() || Integer.parseInt(minor.group(1)) < OLDEST_MINOR) {
-            throw new Unmet("KUBEBUILDER_ASSETS=" + folder + " has a kube-apiserver that says " + version + OTHERWISE);
+            throw new Unmet("KUBEBUILDER_ASSETS=" + folder + " has a kube-apiserver that reports " + version + OTHERWISE);
         }
     }
 

@@ -110,7 +110,7 @@ public record Binaries(Path etcd, Path kubeApiserver, Path kubeControllerManager
                 return module;
             }
         }
-        throw new Unmet("e2e/controlplane is not in or above " + start + ": run from inside the checkout");
+        throw new Unmet("e2e/controlplane is not in or above " + start + ": run this from inside the repository");
     }
 
     public static Path cache() {

@@ -58,7 +58,7 @@ public record GoModule(Path source, Path cache, String ldflags, List<String> pac
     public static void buildMissing(List<GoModule> needed, String what, int minutes, Consumer<String> progress) {
         var missing = check(needed);
         if (!missing.isEmpty()) {
-            progress.accept("building " + what + "; the first time this takes some " + minutes + " minutes");
+            progress.accept("Building " + what + "; the first build takes about " + minutes + " minutes");
             missing.forEach(module -> module.build(progress));
         }
     }
@@ -80,8 +80,8 @@ public record GoModule(Path source, Path cache, String ldflags, List<String> pac
         try {
             version = Command.run(List.of("go", "version"), ENVIRONMENT).strip();
         } catch (CommandFailed e) {
-            throw new Unmet("go is not there: install Go 1." + GO_MINOR
-                    + " or newer and put it on the PATH (it builds the control plane)");
+            throw new Unmet("go was not found: install Go 1." + GO_MINOR
+                    + " or newer and put it on the PATH (it is needed to build the control plane)");
         }
         var number = Pattern.compile("go1\\.(\\d+)").matcher(version);
         if (number.find() && Integer.parseInt(number.group(1)) < GO_MINOR) {
@@ -93,12 +93,12 @@ public record GoModule(Path source, Path cache, String ldflags, List<String> pac
                 Files.createDirectories(folder);
                 var free = Files.getFileStore(folder).getUsableSpace() / GIB;
                 if (free < FREE_GIB) {
-                    throw new Unmet("only " + free + " GiB are free for " + folder + ": make it " + FREE_GIB
-                            + " GiB, or set QUORATE_CACHE and GOCACHE to folders on another disk");
+                    throw new Unmet("only " + free + " GiB are free for " + folder + ": free up at least " + FREE_GIB
+                            + " GiB, or set QUORATE_CACHE and GOCACHE to directories on another disk");
                 }
             } catch (IOException e) {
-                throw new Unmet("the folder " + folder + " cannot be made (" + e.getMessage()
-                        + "): set QUORATE_CACHE and GOCACHE to folders that can be written");
+                throw new Unmet("the directory " + folder + " cannot be created (" + e.getMessage()
+                        + "): set QUORATE_CACHE and GOCACHE to writable directories");
             }
         }
     }
@@ -119,7 +119,7 @@ public record GoModule(Path source, Path cache, String ldflags, List<String> pac
                     StandardOpenOption.WRITE)) {
                 var lock = channel.tryLock();
                 if (lock == null) {
-                    progress.accept(name() + ": waiting for another build of it");
+                    progress.accept(name() + ": waiting for a concurrent build to finish");
                     channel.lock();
                 }
                 if (!built()) {
@@ -165,7 +165,7 @@ public record GoModule(Path source, Path cache, String ldflags, List<String> pac
         if (build.exitCode() != 0) {
             throw new Unmet("go could not build " + name() + ": "
                     + build.tail().lines().reduce((first, last) -> last).orElse("exit code " + build.exitCode())
-                    + " (all of it: " + log + "); run again to go on from there");
+                    + " (full log: " + log + "); run again to resume the build");
         }
         for (var path : packages) {
             Files.move(unfinished.resolve(builtName(path)), binary(program(path)), StandardCopyOption.ATOMIC_MOVE);

@@ -41,10 +41,10 @@ public record Groups(KubernetesClient client, String namespace) {
     /** How long its last move took, in its parts. */
     public String phases(String group) {
         var phases = lastMove(group);
-        return "loss noticed after " + phases.detect() + (phases.fence() == null
-                ? ", stop proven after " + phases.stop() + " more"
-                : ", fence asked for after " + phases.stop() + " more, done after " + phases.fence() + " more")
-                + ", ready after " + phases.start() + " more; " + phases.total() + " in all";
+        return "the loss was detected after " + phases.detect() + (phases.fence() == null
+                ? ", the stop was confirmed after " + phases.stop() + " more"
+                : ", the fence was requested after " + phases.stop() + " more and completed after " + phases.fence() + " more")
+                + ", and the group was ready after " + phases.start() + " more; " + phases.total() + " in total";
     }
 
     public String votes(String group) { return group(group).getStatus().quorum().summary(); }

@@ -60,14 +60,14 @@ public record NodePrograms(Path kubelet, Path containerd, Path runc, Path networ
             throw new Unmet("real nodes need Linux");
         }
         if (!Command.run(List.of("id", "-u"), Map.of()).strip().equals("0")) {
-            throw new Unmet("real nodes need root: they are made of namespaces, control groups and a bridge");
+            throw new Unmet("real nodes need root: they use Linux namespaces, cgroups and a network bridge");
         }
         need("ip", "install iproute2");
         if (onPath("runc").isEmpty()) {
             need("gcc", "install gcc and the C library's headers to build runc, or install runc");
         }
         if (Binaries.cache().startsWith("/var/lib") || Binaries.cache().startsWith("/var/log")) {
-            throw new Unmet("a node has its own /var/lib and /var/log: set QUORATE_CACHE to a folder outside of them");
+            throw new Unmet("real nodes mount their own /var/lib and /var/log: set QUORATE_CACHE to a directory outside both");
         }
         NodeNetwork.tryOut();
     }

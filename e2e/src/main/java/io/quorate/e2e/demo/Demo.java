@@ -70,7 +70,7 @@ public final class Demo {
     Runnable ending(Thread story) {
         return () -> {
             signalled = true;
-            timeline.close("", "Ending.");
+            timeline.close("", "Shutting down.");
             story.interrupt();
             try {
                 story.join(LONGEST_END);
@@ -84,11 +84,11 @@ public final class Demo {
     int run(IntSupplier playing) {
         try {
             var code = playing.getAsInt();
-            return code == 0 ? code : ended(code, "not every statement holds");
+            return code == 0 ? code : ended(code, "at least one check failed");
         } catch (Unmet e) {
             return ended(2, e.getMessage());
         } catch (Exception e) {
-            return ended(1, "the story broke off: " + e);
+            return ended(1, "the run was aborted by an error: " + e);
         }
     }
 
@@ -128,7 +128,7 @@ public final class Demo {
         try (var plane = ControlPlane.start(folder, ControlPlane.Options.of(binaries));
                 var story = bench.<DemoStory>map(size -> new Bench(size, plane, chart(), timeline))
                         .orElseGet(() -> new NineNodes(plane, chart(), timeline))) {
-            timeline.tells("this is Kubernetes " + plane.client().getKubernetesVersion().getGitVersion());
+            timeline.tells("The cluster runs Kubernetes " + plane.client().getKubernetesVersion().getGitVersion());
             return play(story, toReach(plane));
         }
     }
@@ -145,7 +145,7 @@ public final class Demo {
     }
 
     private void startsControlPlane() {
-        timeline.does("start etcd, API server, controller manager and scheduler");
+        timeline.does("Start etcd, the API server, the controller manager and the scheduler");
     }
 
     private static Path chart() { return Path.of(System.getProperty("quorate.chart")).toAbsolutePath(); }
@@ -171,22 +171,22 @@ public final class Demo {
         story.costs().forEach(cost -> lines.add("  " + cost));
         lines.add("");
         if (failures.isEmpty()) {
-            lines.add("Every statement holds.");
+            lines.add("All checks passed.");
         } else {
-            lines.add("Does not hold:");
+            lines.add("Failed checks:");
             failures.forEach(failure -> lines.add("  " + failure));
         }
         lines.add((story.firstReady().isZero()
-                ? "All"
-                : "The first group was active after " + story.firstReady().toSeconds() + " s, all")
-                + " was done after " + timeline.elapsed().toSeconds() + " s.");
+                ? "The run"
+                : "The first group was active after " + story.firstReady().toSeconds() + " s. The run")
+                + " took " + timeline.elapsed().toSeconds() + " s.");
         return lines;
     }
 
     /** Goes on to show what changes, until a signal comes. */
     private void stay(DemoStory story, List<String> toReach) {
         var lines = new ArrayList<>(List.of("",
-                "The cluster goes on until Ctrl-C; what changes is shown here. In another shell:", ""));
+                "The cluster keeps running until you press Ctrl-C, and changes are shown here. In another shell:", ""));
         Stream.concat(toReach.stream(), story.toTry().stream()).forEach(line -> lines.add("  " + line));
         lines.add("");
         timeline.summary(lines);

@@ -73,14 +73,14 @@ final class NineNodes implements DemoStory {
                     var mark = plane.audit().mark();
                     act.run();
                     timeline.ends();
-                    costs.add("act " + (costs.size() + 1) + ": " + writesSince(mark).summary() + ", "
+                    costs.add("step " + (costs.size() + 1) + ": " + writesSince(mark).summary() + ", "
                             + operator.memory());
                 });
         return check.failures();
     }
 
     @Override
-    public String costsAre() { return "Writes of the operator, and its memory at the end:"; }
+    public String costsAre() { return "The operator's API writes in each step, and its memory after the step:"; }
 
     /** What the operator wrote in each act, and its memory at the act's end. */
     @Override
@@ -104,96 +104,96 @@ final class NineNodes implements DemoStory {
     }
 
     private void first() {
-        timeline.act("1. Nine nodes join; four groups become active on their home nodes.");
-        timeline.does("helm install quorate (CRDs, RBAC, admission policies); start the operator");
+        timeline.act("1. Nine nodes join the cluster, and four groups start on their preferred nodes.");
+        timeline.does("Install the chart (CRDs, RBAC, admission policies) and start the operator");
         Installation.install(plane, chart, OPERATOR);
         startOperator();
-        timeline.does("boot n202 to n218");
+        timeline.does("Boot n202 to n218");
         KwokNode.bootAll(List.copyOf(nodes.values()));
         agent = new StandInAgent(plane, OPERATOR, nodes);
-        check.becomes("the operator counts nine members", () -> misses(api.members(OPERATOR), "\"count\":9"));
+        check.becomes("The operator counts nine nodes", () -> misses(api.members(OPERATOR), "\"count\":9"));
         // A node counts once the operator has seen it renew. Groups that are there before start where that is seen first.
         var leases = api.renewals();
-        check.becomes("all nine have renewed their Leases",
+        check.becomes("All nine nodes have renewed their Leases",
                 () -> api.lacksRenewals(leases));
-        timeline.does("kubectl apply: three StatefulSets and a Deployment, each with its group of three nodes");
+        timeline.does("Create three StatefulSets and a Deployment, each in a group with three nodes");
         plane.kubectl("create", "namespace", NAMESPACE);
         apply("nine-nodes.yaml", NAMESPACE);
         becomeActiveAtHome();
     }
 
     private void second() {
-        timeline.act("2. n208 crashes. The groups that list it deal with that, and no other.");
-        timeline.does("kubectl apply: a FencingMethod, a Job that switches n208 off");
+        timeline.act("2. n208 crashes. Only the groups that list it are affected.");
+        timeline.does("Create a FencingMethod that powers off n208 with a Job");
         apply("power-switch.yaml", OPERATOR);
-        check.becomes("g226 could do without n208, and without a person",
-                () -> differs("its ReadyToFailOver", groups.status("g226", "ReadyToFailOver"), "True"));
+        check.becomes("g226 can fail over from n208 without manual action",
+                () -> differs("condition ReadyToFailOver", groups.status("g226", "ReadyToFailOver"), "True"));
         var records = groups.records();
-        check.becomes("g222 and g224 have told that they are active", () -> lacksEvent("g222") + lacksEvent("g224"));
+        check.becomes("g222 and g224 have emitted their Active events", () -> lacksEvent("g222") + lacksEvent("g224"));
         var told = List.of(groups.told("g222"), groups.told("g224"));
         var mark = plane.audit().mark();
         crash("n208");
-        check.becomes("g220 counts 2/3 and goes on",
-                () -> differs("votes of g220", groups.votes("g220"), "2/3") + active("g220", "n202"));
+        check.becomes("g220 has 2 of 3 votes and keeps running",
+                () -> differs("the vote count of g220", groups.votes("g220"), "2/3") + active("g220", "n202"));
         check.becomes("g226 runs on n210", () -> active("g226", "n210"));
-        check.holds("that rests on the fence", () -> differs("evidence", groups.evidence("g226"), "NodeFenced"));
-        timeline.tells("g226 moved: " + groups.phases("g226"));
-        check.holds("the records of g220, g222 and g224 have not changed",
-                () -> differs("versions", without("g226", groups.records()), without("g226", records)));
-        check.holds("the same log shows what was written for g220 and g226",
+        check.holds("The fence is the evidence that the old instance has stopped", () -> differs("evidence", groups.evidence("g226"), "NodeFenced"));
+        timeline.tells("g226 failed over: " + groups.phases("g226"));
+        check.holds("The records of g220, g222 and g224 have not changed",
+                () -> differs("the map of record versions", without("g226", groups.records()), without("g226", records)));
+        check.holds("The audit log shows the operator's writes for g220 and g226",
                 () -> lacksWrites(mark, "g220", "resourcegroups/status/g220")
                         + lacksWrites(mark, "g226", "configmaps/quorate-group-g226"));
-        check.holds("nothing at all was written for g222 and g224",
+        check.holds("The audit log shows no writes for g222 and g224",
                 () -> writesSince(mark).to(NAMESPACE, "g222") + writesSince(mark).to(NAMESPACE, "g224")
-                        + differs("events about them", List.of(groups.told("g222"), groups.told("g224")), told));
+                        + differs("the list of their events", List.of(groups.told("g222"), groups.told("g224")), told));
     }
 
     private void third() {
-        timeline.act("3. n208 comes back; g226 stays where it is, and goes there when n210 crashes in turn.");
+        timeline.act("3. n208 returns. g226 stays on n210, and fails over to n208 when n210 crashes.");
         var before = api.bootId("n208");
         boot("n208");
-        check.becomes("n208 is reintegrated: g226 counts 3/3",
-                () -> differs("votes of g226", groups.votes("g226"), "3/3"));
-        check.holds("n208 has a new boot id", () -> api.bootId("n208").equals(before) ? "it is still " + before : "");
-        check.holds("g226 stays on n210, and what was deleted is not started on n208", () -> active("g226", "n210"));
+        check.becomes("n208 has rejoined, and g226 has 3 of 3 votes",
+                () -> differs("the vote count of g226", groups.votes("g226"), "3/3"));
+        check.holds("n208 has a new boot ID", () -> api.bootId("n208").equals(before) ? "it is still " + before : "");
+        check.holds("g226 stays on n210, and n208 does not restart the deleted pod", () -> active("g226", "n210"));
         crash("n210");
-        check.becomes("nothing can fence n210: g226 waits for evidence and says so", () -> fenceNeeded("g226", "n210"));
+        check.becomes("No method can fence n210, so g226 reports that it needs a fence", () -> fenceNeeded("g226", "n210"));
         timeline.quotes(groups.message("g226", "Stalled"));
-        check.holds("g226 is not started elsewhere without evidence",
-                () -> differs("nodes of its pods", groups.nodes("g226"), Set.of("n210")));
+        check.holds("g226 does not start on another node without evidence that it has stopped",
+                () -> differs("the set of nodes with its pods", groups.nodes("g226"), Set.of("n210")));
         declareOff("n210");
-        check.becomes("g226 is back on n208", () -> active("g226", "n208"));
+        check.becomes("g226 runs on n208 again", () -> active("g226", "n208"));
         boot("n210");
         trust("n210");
-        check.becomes("n210 is reintegrated: g226 counts 3/3",
-                () -> differs("votes of g226", groups.votes("g226"), "3/3"));
+        check.becomes("n210 has rejoined, and g226 has 3 of 3 votes",
+                () -> differs("the vote count of g226", groups.votes("g226"), "3/3"));
     }
 
     private void fourth() {
-        timeline.act("4. All nodes but n202 and n208 are lost.");
+        timeline.act("4. All nodes except n202 and n208 are lost.");
         var epochs = epochs();
-        timeline.does("kill the processes of the seven others");
+        timeline.does("Kill the processes of the other seven nodes");
         nodes.values().stream().filter(n -> !Set.of("n202", "n208").contains(n.name())).forEach(KwokNode::crash);
-        check.becomes("g222 has no quorum and says which votes are missing",
+        check.becomes("g222 has no quorum and reports which votes are missing",
                 () -> withoutQuorum("g222", "n204", "n210", "n216"));
-        check.becomes("g224 has no quorum and says which votes are missing",
+        check.becomes("g224 has no quorum and reports which votes are missing",
                 () -> withoutQuorum("g224", "n206", "n212", "n218"));
-        check.becomes("g226 has no quorum and says which votes are missing",
+        check.becomes("g226 has no quorum and reports which votes are missing",
                 () -> withoutQuorum("g226", "n210", "n212"));
         timeline.quotes(groups.message("g226", "Quorate"));
-        check.becomes("g226 is stopped, and that is proven", () -> suspended("g226", "True"));
-        check.becomes("g222 and g224 are told to stop, but nobody claims that they have",
+        check.becomes("g226 is confirmed to have stopped", () -> suspended("g226", "True"));
+        check.becomes("The pods of g222 and g224 are deleted, but are not reported as stopped",
                 () -> toldToStop("g222") + toldToStop("g224"));
-        check.holds("no claim is made",
+        check.holds("None of the three groups claims a node",
                 () -> differs("active nodes",
                         groups.activeNode("g222") + groups.activeNode("g224") + groups.activeNode("g226"), "")
-                        + differs("epochs", epochs(), epochs));
-        check.holds("g220 goes on", () -> active("g220", "n202"));
+                        + differs("the map of epochs", epochs(), epochs));
+        check.holds("g220 keeps running", () -> active("g220", "n202"));
     }
 
     private void fifth() {
-        timeline.act("5. The nodes return; the groups resume by themselves.");
-        timeline.does("boot n204 and n206, then the five others");
+        timeline.act("5. The nodes return, and the groups resume automatically.");
+        timeline.does("Boot n204 and n206, then the other five nodes");
         KwokNode.bootAll(List.of(nodes.get("n204"), nodes.get("n206")));
         KwokNode.bootAll(nodes.values().stream().filter(n -> !n.running()).toList());
         becomeActiveAtHome();
@@ -201,20 +201,20 @@ final class NineNodes implements DemoStory {
 
     private void sixth() {
         timeline.act("6. With g226 active on n208, the whole cluster restarts, and only n202 and n208 come up.");
-        timeline.does("kill all nodes; stop the operator and the control plane");
+        timeline.does("Kill all nodes, and stop the operator and the control plane");
         nodes.values().forEach(KwokNode::crash);
         operator.close();
         plane.stop();
-        timeline.does("start the control plane, n202, n208 and the operator");
+        timeline.does("Start the control plane, n202, n208 and the operator");
         plane.start();
         KwokNode.bootAll(List.of(nodes.get("n202"), nodes.get("n208")));
         startOperator();
-        check.becomes("g220 has two of three owners: it runs",
-                () -> differs("votes of g220", groups.votes("g220"), "2/3") + active("g220", "n202"));
-        check.becomes("g226 has one of three owners: what the kubelet of n208 started is stopped, and that is proven",
-                () -> differs("votes of g226", groups.votes("g226"), "1/3") + suspended("g226", "True")
-                        + differs("nodes of its pods", groups.nodes("g226"), Set.of()));
-        check.becomes("g222 and g224 have none of three owners",
+        check.becomes("g220 has 2 of 3 votes and runs",
+                () -> differs("the vote count of g220", groups.votes("g220"), "2/3") + active("g220", "n202"));
+        check.becomes("g226 has 1 of 3 votes, and the pod that n208 restarted is confirmed to have stopped",
+                () -> differs("the vote count of g226", groups.votes("g226"), "1/3") + suspended("g226", "True")
+                        + differs("the set of nodes with its pods", groups.nodes("g226"), Set.of()));
+        check.becomes("g222 and g224 have 0 of 3 votes",
                 () -> withoutQuorum("g222", "n204", "n210", "n216") + withoutQuorum("g224", "n206", "n212", "n218"));
     }
 
@@ -238,7 +238,7 @@ final class NineNodes implements DemoStory {
     }
 
     private void crash(String node) {
-        timeline.does("kill the process of " + node + "; it is lost when its Lease has been silent for 12 s");
+        timeline.does("Kill the process of " + node + "; the node counts as lost after 12 s without a heartbeat");
         nodes.get(node).crash();
     }
 
@@ -248,7 +248,7 @@ final class NineNodes implements DemoStory {
     }
 
     private void boot(String node) {
-        timeline.does("boot " + node);
+        timeline.does("Boot " + node);
         nodes.get(node).boot();
         nodes.get(node).awaitReady();
     }
@@ -266,13 +266,13 @@ final class NineNodes implements DemoStory {
 
     private String active(String group, String node) {
         return differs("active node of " + group, groups.activeNode(group), node)
-                + differs("its Ready", groups.status(group, "Ready"), "True")
-                + differs("nodes of its pods", groups.nodes(group), Set.of(node));
+                + differs("condition Ready", groups.status(group, "Ready"), "True")
+                + differs("the set of nodes with its pods", groups.nodes(group), Set.of(node));
     }
 
     private String fenceNeeded(String group, String node) {
         return differs("Quorate of " + group, groups.status(group, "Quorate"), "True")
-                + differs("its Ready", groups.reason(group, "Ready"), "FenceNeeded")
+                + differs("condition Ready", groups.reason(group, "Ready"), "FenceNeeded")
                 + lacks(group, "Stalled", "kubectl taint node " + node);
     }
 
@@ -315,7 +315,7 @@ final class NineNodes implements DemoStory {
     }
 
     private String lacksEvent(String group) {
-        return groups.told(group).contains("Active") ? "" : "no event tells that " + group + " is active; ";
+        return groups.told(group).contains("Active") ? "" : "no event reports that " + group + " is active; ";
     }
 
     private String lacksWrites(long mark, String group, String write) {

@@ -76,12 +76,12 @@ public final class ThreeRealNodes implements DemoStory {
             act.run();
             timeline.ends();
         });
-        check.holds("no two processes have ever written at once", () -> String.join("; ", writes.fouls()));
+        check.holds("No two instances ever wrote at the same time", () -> String.join("; ", writes.fouls()));
         return check.failures();
     }
 
     @Override
-    public String costsAre() { return "Who wrote until when:"; }
+    public String costsAre() { return "Failover times, from the timestamps in the shared file:"; }
 
     @Override
     public List<String> costs() {
@@ -104,43 +104,43 @@ public final class ThreeRealNodes implements DemoStory {
     }
 
     private void first() {
-        timeline.act("1. Three nodes boot, each with kubelet, containerd and runc; a group becomes active on n1.");
-        timeline.does("boot n1, n2 and n3");
+        timeline.act("1. Three nodes boot, each with a kubelet, containerd and runc. The group db starts on n1.");
+        timeline.does("Boot n1, n2 and n3");
         nodes.parallelStream().forEach(RealNode::boot);
         nodes.forEach(RealNode::awaitReady);
-        timeline.does("helm install quorate; start the operator");
+        timeline.does("Install the chart and start the operator");
         install();
-        check.becomes("the operator has heard an agent, and new pods wait for theirs",
+        check.becomes("An agent has connected to the operator, so new group pods need an agent to start",
                 () -> differs("the CSIDriver", plane.kubectl("get", "csidriver", "quorate.io", "-o",
                         "jsonpath={.metadata.annotations.quorate\\.io/agents}"), "heard"));
-        timeline.does("kubectl apply: a StatefulSet that writes ten lines a second, and its group");
+        timeline.does("Create the group db with a StatefulSet that appends ten lines a second to a shared file");
         apply();
-        check.becomes("the process of db writes on n1", () -> writesOn("n1"));
+        check.becomes("db writes on n1", () -> writesOn("n1"));
         voted("n1");
     }
 
     private void second() {
-        timeline.act("2. The link of n1 is dead. Its agent halts the process, and the others let n2 start.");
-        timeline.does("unplug n1");
+        timeline.act("2. n1 loses its network. Its agent freezes the pod's cgroup, and the other nodes vote for n2.");
+        timeline.does("Disconnect n1 from the network");
         node("n1").linkDown();
         movesTo("n1", "n2");
-        check.holds("n1 is on", () -> node("n1").running() ? "" : "n1 is off; ");
+        check.holds("n1 is still powered on", () -> node("n1").running() ? "" : "n1 is off; ");
     }
 
     private void third() {
-        timeline.act("3. The link of n1 is back. What was halted ends; db stays on n2.");
-        timeline.does("plug n1 in");
+        timeline.act("3. n1 is reachable again. Its agent kills the frozen pod, and db stays on n2.");
+        timeline.does("Reconnect n1");
         node("n1").linkUp();
-        check.becomes("nothing of the old instance is left on n1",
-                () -> node("n1").keeps(old) ? "its processes; " : "");
-        check.becomes("db counts 3/3", () -> differs("votes", groups.votes(GROUP), "3/3"));
+        check.becomes("No process of the old instance remains on n1",
+                () -> node("n1").keeps(old) ? "its cgroup still exists; " : "");
+        check.becomes("db has 3 of 3 votes", () -> differs("the vote count", groups.votes(GROUP), "3/3"));
         check.holds("db stays on n2", () -> writesOn("n2"));
         voted("n2");
     }
 
     private void fourth() {
-        timeline.act("4. The power of n2 fails.");
-        timeline.does("switch n2 off");
+        timeline.act("4. n2 loses power.");
+        timeline.does("Power off n2");
         node("n2").powerOff();
         movesTo("n2", "n1");
     }
@@ -161,14 +161,14 @@ public final class ThreeRealNodes implements DemoStory {
 
     /** By whose votes a node runs the group. */
     private void voted(String node) {
-        check.becomes("db leaves " + node + " once that has lost its votes", () -> groups
+        check.becomes("db will fail over if " + node + " loses its votes", () -> groups
                 .message(GROUP, "ReadyToFailOver").contains("once " + node + " has lost its votes") ? "" : "not yet; ");
         var record = plane.client().configMaps().inNamespace(NAMESPACE).list().getItems().stream()
                 .flatMap(m -> Optional.ofNullable(m.getMetadata().getAnnotations()).stream())
                 .flatMap(a -> Optional.ofNullable(a.get(VotingRecordFormat.ANNOTATION)).stream()).findFirst()
                 .orElseThrow();
         var licence = VotingRecordFormat.read(record).config().orElseThrow();
-        timeline.tells("as its record says, %s vote, and a vote counts for %d s".formatted(
+        timeline.tells("The voters are %s, and a vote is valid for %d s".formatted(
                 licence.voters().stream().map(Member::node).collect(Collectors.joining(", ")),
                 licence.timing().hold().toSeconds()));
     }
@@ -178,13 +178,13 @@ public final class ThreeRealNodes implements DemoStory {
         var before = writes.last();
         old = before.uid();
         check.becomes("db is active on " + to + ", and its process writes there", () -> writesOn(to));
-        check.holds("that rests on the votes that " + from + " has lost",
+        check.holds("The evidence is that " + from + " lost its votes and self-fenced",
                 () -> differs("evidence", groups.evidence(GROUP), "SelfFenced"));
         var last = writes.lastOf(before);
         var first = writes.firstOf(writes.last());
         var voters = NODES.stream().filter(n -> node(n).votes().contains(to)).collect(Collectors.joining(" and "));
         gaps.add(
-                "%s wrote for %.1f s after its loss; then %s voted for %s, which wrote its first line %.1f s later, %.1f s after the loss"
+                "%s kept writing for %.1f s after the failure. Then %s voted for %s, which began to write %.1f s later, %.1f s after the failure."
                         .formatted(from, seconds(last.since(lost)), voters, to, seconds(last.until(first)),
                                 seconds(first.since(lost))));
         timeline.tells(gaps.getLast());
@@ -208,9 +208,9 @@ public final class ThreeRealNodes implements DemoStory {
 
     private String writesOn(String node) {
         return differs("active node", groups.activeNode(GROUP), node)
-                + differs("its Ready", groups.status(GROUP, "Ready"), "True")
-                + differs("nodes of its pods", groups.nodes(GROUP), Set.of(node))
-                + differs("who wrote last", writes.last().node(), node);
+                + differs("condition Ready", groups.status(GROUP, "Ready"), "True")
+                + differs("the set of nodes with its pods", groups.nodes(GROUP), Set.of(node))
+                + differs("the node of the last write", writes.last().node(), node);
     }
 
     private static double seconds(Duration duration) { return duration.toMillis() / 1000.0; }

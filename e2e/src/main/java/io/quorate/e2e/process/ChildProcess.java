@@ -75,7 +75,7 @@ public final class ChildProcess {
             var reader = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
             var pid = reader.readLine();
             if (pid == null) {
-                throw new UncheckedIOException(new IOException("the supervisor of " + name + " ended at once"));
+                throw new UncheckedIOException(new IOException("the supervisor of " + name + " exited immediately"));
             }
             return new ChildProcess(name, process, Long.parseLong(pid.strip()), err);
         } catch (IOException e) {
@@ -163,7 +163,7 @@ public final class ChildProcess {
             var complaint = tail().lines().filter(line -> !line.startsWith("I") && !line.isBlank())
                     .reduce((first, last) -> last).orElse("it said nothing");
             throw new Unmet(
-                    name + " ended with exit code " + exitCode() + ": " + complaint + " (all of it: " + log + ")");
+                    name + " exited with code " + exitCode() + ": " + complaint + " (full log: " + log + ")");
         }
     }
 

@@ -8,7 +8,7 @@ public final class CommandFailed extends RuntimeException {
     private final String stderr;
 
     CommandFailed(String command, int exitCode, String stderr) {
-        super(command + " ended with exit code " + exitCode + ": " + stderr.strip());
+        super(command + " exited with code " + exitCode + ": " + stderr.strip());
         this.exitCode = exitCode;
         this.stderr = stderr;
     }

@@ -50,8 +50,8 @@ public record Ports(int etcd, int peer, int api) {
             Awaitility.await().atMost(ending).pollDelay(Duration.ZERO).until(() -> ports.taken().isEmpty());
         } catch (ConditionTimeoutException e) {
             var taken = ports.taken().stream().map(String::valueOf).collect(Collectors.joining(", "));
-            throw new Unmet("port " + taken + " is taken, which the control plane in " + file.getParent()
-                    + " had before: end what listens there, or remove that folder");
+            throw new Unmet("port " + taken + " is in use, but the control plane in " + file.getParent()
+                    + " needs it again: stop the process that listens on it, or remove that directory");
         }
         return ports;
     }

@@ -28,13 +28,13 @@ public record Scratch(Path path) {
             removeAbandoned(parent, prefix);
             var free = Files.getFileStore(parent).getUsableSpace() / MIB;
             if (free < FREE_MIB) {
-                throw new Unmet("only " + free + " MiB are free in " + parent + ": make it " + FREE_MIB + " MiB");
+                throw new Unmet("only " + free + " MiB are free in " + parent + ": free up at least " + FREE_MIB + " MiB");
             }
             var path = Files.createTempDirectory(parent, prefix);
             InUse.mark(path);
             return new Scratch(path);
         } catch (IOException e) {
-            throw new Unmet("no folder can be made in " + parent + " (" + e.getMessage() + "): let it be written to");
+            throw new Unmet("cannot create a directory in " + parent + " (" + e.getMessage() + "): make it writable");
         }
     }
 

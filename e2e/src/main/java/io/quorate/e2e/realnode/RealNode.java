@@ -74,7 +74,7 @@ public final class RealNode implements AutoCloseable {
     /** Switches the node on, and starts containerd and kubelet. */
     public synchronized void boot() {
         if (running()) {
-            throw new IllegalStateException("node " + name() + " is on: powerOff() first");
+            throw new IllegalStateException("node " + name() + " is already running: call powerOff() first");
         }
         bootId = UUID.randomUUID().toString();
         var first = files.write();

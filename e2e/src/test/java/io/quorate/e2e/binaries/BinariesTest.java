@@ -44,7 +44,7 @@ class BinariesTest {
 
     @Test
     void a_missing_go_is_named() throws IOException {
-        assertThat(ask(dir.resolve("cache"))).startsWith("go is not there: install Go 1.26 or newer").hasLineCount(1);
+        assertThat(ask(dir.resolve("cache"))).startsWith("go was not found: install Go 1.26 or newer").hasLineCount(1);
     }
 
     @Test
@@ -96,7 +96,7 @@ class BinariesTest {
     void a_full_disk_is_named() throws IOException {
         go("if [ $1 = version ]; then echo go version go1.26.8 linux/amd64; else echo " + dir + "; fi");
 
-        assertThat(ask(NO_ROOM)).startsWith("only 0 GiB are free for /proc: make it 6 GiB").hasLineCount(1);
+        assertThat(ask(NO_ROOM)).startsWith("only 0 GiB are free for /proc: free up at least 6 GiB").hasLineCount(1);
     }
 
     @Test
@@ -104,9 +104,9 @@ class BinariesTest {
         var cache = dir.resolve("cache");
         var missing = dir.resolve("target/missing");
 
-        assertThat(run(Needs.class, cache, missing.toString())).startsWith("quorate: go is not there: install Go 1.26")
+        assertThat(run(Needs.class, cache, missing.toString())).startsWith("quorate: go was not found: install Go 1.26")
                 .hasLineCount(1);
-        assertThat(missing).content().startsWith("go is not there").hasLineCount(1);
+        assertThat(missing).content().startsWith("go was not found").hasLineCount(1);
         assertThat(cache).doesNotExist();
 
         go(BUILDS);
@@ -168,7 +168,7 @@ class BinariesTest {
     void assets_that_lack_a_program_are_named() throws IOException {
         assets("kube-apiserver", "echo Kubernetes v1.37.2");
 
-        assertThat(ask(dir.resolve("cache"))).startsWith("KUBEBUILDER_ASSETS=" + dir + "/assets has no etcd: name a ")
+        assertThat(ask(dir.resolve("cache"))).startsWith("KUBEBUILDER_ASSETS=" + dir + "/assets has no etcd: set it to a ")
                 .hasLineCount(1);
     }
 
@@ -176,7 +176,7 @@ class BinariesTest {
     void assets_that_are_not_there_are_named() throws IOException {
         assets = dir.resolve("nowhere").toString();
 
-        assertThat(ask(dir.resolve("cache"))).contains("has no etcd and no kube-apiserver: name a").hasLineCount(1);
+        assertThat(ask(dir.resolve("cache"))).contains("has no etcd and no kube-apiserver: set it to a").hasLineCount(1);
     }
 
     @Test
@@ -184,7 +184,7 @@ class BinariesTest {
         assets("etcd", "exit 0");
         assets("kube-apiserver", "echo Kubernetes v1.35.4");
 
-        assertThat(ask(dir.resolve("cache"))).contains("a kube-apiserver that says Kubernetes v1.35.4: name a folder "
+        assertThat(ask(dir.resolve("cache"))).contains("a kube-apiserver that reports Kubernetes v1.35.4: set it to a directory "
                 + "with etcd and kube-apiserver 1.36 or newer").hasLineCount(1);
     }
 
@@ -193,7 +193,7 @@ class BinariesTest {
         assets("etcd", "exit 0");
         assets("kube-apiserver", "echo cannot execute binary file >&2; exit 126");
 
-        assertThat(ask(dir.resolve("cache"))).contains("says cannot execute binary file: name").hasLineCount(1);
+        assertThat(ask(dir.resolve("cache"))).contains("reports cannot execute binary file: set it").hasLineCount(1);
     }
 
     private void assets(String name, String script) throws IOException {

@@ -57,20 +57,20 @@ class DemoScriptTest {
             Files.writeString(folder.resolve("go.mod"), "require k8s.io/kubernetes " + words[1] + "\n");
         }
 
-        refused(run("--kubernetes", "1.3"), "--kubernetes: \"1.3\" is not there; choose one of 1.9, 1.37");
-        refused(run("--kubernetes"), "--kubernetes: \"\" is not there; choose one of 1.9, 1.37");
-        refused(run("--real-nodes", "--kubernetes", "1.9"), "--real-nodes plays on the newest Kubernetes only");
+        refused(run("--kubernetes", "1.3"), "--kubernetes: \"1.3\" is not available; choose one of 1.9, 1.37");
+        refused(run("--kubernetes"), "--kubernetes: \"\" is not available; choose one of 1.9, 1.37");
+        refused(run("--real-nodes", "--kubernetes", "1.9"), "--real-nodes supports only the newest Kubernetes");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ''                          | say what to measure: failover, loss or scale
-            loss scale                  | loss and scale: one at a time
-            loss --nodes                | --nodes: "" is no number from 10 to 5000
-            scale --nodes 9             | --nodes: "9" is no number from 10 to 5000
-            scale --groups 1e3          | --groups: "1e3" is no number from 1 to 20000
-            loss --groups 111           | --groups: "111" is no number from 1 to 110
-            failover --groups 2         | failover moves one group at a time: leave out --groups
+            ''                          | choose a benchmark: failover, loss or scale
+            loss scale                  | loss and scale: run one benchmark at a time
+            loss --nodes                | --nodes: "" is not a number from 10 to 5000
+            scale --nodes 9             | --nodes: "9" is not a number from 10 to 5000
+            scale --groups 1e3          | --groups: "1e3" is not a number from 1 to 20000
+            loss --groups 111           | --groups: "111" is not a number from 1 to 110
+            failover --groups 2         | failover moves one group at a time: omit --groups
             faliover                    | unknown argument faliover: see e2e/bench --help
             """)
     void what_cannot_be_measured_is_named(String arguments, String why) throws Exception {
@@ -139,7 +139,7 @@ class DemoScriptTest {
     void an_old_maven_is_named() throws Exception {
         program(path.resolve("mvn"), "echo Apache Maven 3.6.3");
 
-        refused(run(), "Maven is too old (mvn says 3.6.3): install Maven 3.8 or newer");
+        refused(run(), "Maven is too old (mvn reports 3.6.3): install Maven 3.8 or newer");
     }
 
     @Test
@@ -153,7 +153,7 @@ class DemoScriptTest {
     void an_old_go_is_named() throws Exception {
         program(path.resolve("go"), "echo go version go1.9 linux/amd64");
 
-        refused(run(), "Go is too old (go says 1.9): install Go 1.26 or newer");
+        refused(run(), "Go is too old (go reports 1.9): install Go 1.26 or newer");
     }
 
     @Test
@@ -185,14 +185,14 @@ class DemoScriptTest {
     void a_target_that_cannot_be_made_is_named() throws Exception {
         program(dir.resolve("target"), "");
 
-        refused(run(), dir + "/target cannot be written: make room on its disk");
+        refused(run(), dir + "/target cannot be written: free disk space");
     }
 
     @Test
     void a_target_in_which_nothing_can_be_written_is_named() throws Exception {
         Files.createDirectories(dir.resolve("target/lock"));
 
-        refused(run(), dir + "/target cannot be written: make room on its disk");
+        refused(run(), dir + "/target cannot be written: free disk space");
     }
 
     @Test
@@ -201,7 +201,7 @@ class DemoScriptTest {
         Files.createDirectories(dir.resolve("target"));
         Files.createSymbolicLink(dir.resolve("target/building"), Path.of("/dev/full"));
 
-        refused(run(), dir + "/target cannot be written: make room on its disk");
+        refused(run(), dir + "/target cannot be written: free disk space");
     }
 
     @Test
@@ -209,7 +209,7 @@ class DemoScriptTest {
         program(path.resolve("rm"), "exit 1");
         program(dir.resolve("target/building"), "");
 
-        refused(run(), "what an interrupted build left cannot be removed: remove the target directory of each module");
+        refused(run(), "the output of an interrupted build cannot be removed: remove the target directory of each module");
     }
 
     @Test

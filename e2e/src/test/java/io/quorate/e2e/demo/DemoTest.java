@@ -58,7 +58,7 @@ class DemoTest {
 
         assertThat(demo.run(() -> demo.play(story(""), List.of()))).isZero();
 
-        assertThat(text(out)).contains("Writes:\n  act 1: none\n\nEvery statement holds.\n",
+        assertThat(text(out)).contains("Writes:\n  act 1: none\n\nAll checks passed.\n",
                 "The first group was active after 17 s");
         assertThat(text(err)).isEmpty();
     }
@@ -70,8 +70,8 @@ class DemoTest {
         assertThat(demo.run(() -> demo.play(story("active node is n204, expected n202; "), List.of()))).isEqualTo(1);
 
         assertThat(text(out)).contains("NOT  g220 goes on: active node is n204, expected n202; \n",
-                "Does not hold:\n  g220 goes on: active node is n204, expected n202; \n");
-        assertThat(text(err)).isEqualTo("e2e/demo: not every statement holds\n");
+                "Failed checks:\n  g220 goes on: active node is n204, expected n202; \n");
+        assertThat(text(err)).isEqualTo("e2e/demo: at least one check failed\n");
     }
 
     @Test
@@ -80,7 +80,7 @@ class DemoTest {
             throw new IllegalStateException("no such node");
         })).isEqualTo(1);
 
-        assertThat(text(err)).contains("the story broke off: ", "no such node").hasLineCount(1);
+        assertThat(text(err)).contains("the run was aborted by an error: ", "no such node").hasLineCount(1);
     }
 
     @Test
@@ -105,7 +105,7 @@ class DemoTest {
 
         assertThat(playing.get()).isZero();
         assertThat(text(out)).contains("In another shell:\n\n  export KUBECONFIG=/somewhere\n  kubectl get rg -A\n")
-                .endsWith("\nEnding.\n");
+                .endsWith("\nShutting down.\n");
         assertThat(text(err)).isEmpty();
     }
 

@@ -31,8 +31,8 @@ class PortsTest {
             new Ports(free.etcd(), free.peer(), other.getLocalPort()).write(dir.resolve("ports"));
 
             assertThatThrownBy(() -> Ports.again(dir.resolve("ports"), Duration.ofMillis(1))).isInstanceOf(Unmet.class)
-                    .hasMessage("port " + other.getLocalPort() + " is taken, which the control plane in " + dir
-                            + " had before: end what listens there, or remove that folder");
+                    .hasMessage("port " + other.getLocalPort() + " is in use, but the control plane in " + dir
+                            + " needs it again: stop the process that listens on it, or remove that directory");
         }
     }
 }

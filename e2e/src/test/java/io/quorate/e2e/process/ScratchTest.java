@@ -95,12 +95,12 @@ class ScratchTest {
     @Test
     void a_full_disk_is_named() {
         assertThatThrownBy(() -> Scratch.make(Path.of("/proc"), PREFIX)).isInstanceOf(Unmet.class)
-                .hasMessage("only 0 MiB are free in /proc: make it 512 MiB");
+                .hasMessage("only 0 MiB are free in /proc: free up at least 512 MiB");
     }
 
     @Test
     void a_parent_that_is_not_there_is_named() {
         assertThatThrownBy(() -> Scratch.make(dir.resolve("nowhere"), PREFIX)).isInstanceOf(Unmet.class)
-                .hasMessageStartingWith("no folder can be made in " + dir + "/nowhere");
+                .hasMessageStartingWith("cannot create a directory in " + dir + "/nowhere");
     }
 }
