@@ -52,7 +52,7 @@ public final class Main {
         var api = new KubernetesApi(client, settings.namespace());
         var webhook = webhookPort
                 .map(p -> GateWebhook.open(p,
-                        () -> agents.filter(a -> !a.leaving()).isPresent() && AgentCsiDriver.ready(api), api, api,
+                        () -> agents.filter(a -> !a.leaving()).isPresent() && AgentCsiDriver.isEnabled(api), api, api,
                         clock));
         // Each operator begins with a book of its own, and believes nothing that an earlier one did.
         var watch = new LeadershipLoop(() -> new QuorateOperator(client, settings, clock,

@@ -32,7 +32,7 @@ final class MetricsPage {
     // Two who ask at the same time would find rows missing that are just being replaced.
     synchronized String text() {
         var operator = operators.operator();
-        statuses.show(operator.map(QuorateOperator::groups).orElse(List.of()),
+        statuses.update(operator.map(QuorateOperator::groups).orElse(List.of()),
                 operator.map(QuorateOperator::fencingMethods).orElse(List.of()));
         return registry.scrape();
     }

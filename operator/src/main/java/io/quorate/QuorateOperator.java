@@ -190,7 +190,7 @@ public final class QuorateOperator implements AutoCloseable {
     /** Those that it could have nodes fenced with, as last heard; none while it stands by. */
     List<FencingMethod> fencingMethods() {
         return leads()
-                ? wakeups.fencingMethods().stream().filter(m -> OperatorScope.by(namespace, m)).toList()
+                ? wakeups.fencingMethods().stream().filter(m -> OperatorScope.isManagedBy(namespace, m)).toList()
                 : List.of();
     }
 

@@ -42,7 +42,7 @@ final class CheckUninstall implements Callable<Integer> {
             // Whatever is held, or waits, carries the label; all pods of a cluster may be too many to be read.
             var labelled = found(client, Pod.class, Names.GROUP_LABEL).toList();
             var pods = Lists.filter(labelled, CheckUninstall::needs);
-            var agents = Lists.filter(labelled, AgentCsiDriver::asked);
+            var agents = Lists.filter(labelled, AgentCsiDriver::hasAgentVolume);
             if (groups.isEmpty() && pods.isEmpty() && !agents.isEmpty()) {
                 throw new IllegalStateException("Quorate is still needed by pods " + names(agents)
                         + ": they have waited for the agents of their nodes, and no kubelet can remove them without those."

@@ -163,7 +163,7 @@ public final class Actor {
     /** With this step the pod's object goes: no kubelet will take its volumes off its node any more. */
     private void detach(Observation seen, ObservedPod sight, String proof) {
         if (proof.equals(Evidence.Kind.SelfFenced.name())) {
-            unchanged(seen, sight).ifPresent(p -> Attachments.end(api, p));
+            unchanged(seen, sight).ifPresent(p -> Attachments.detachAll(api, p));
         }
     }
 

@@ -108,7 +108,7 @@ public final class Observer {
     public Optional<Observation> observe(CachingApi api, String namespace, String name) {
         var found = api.group(namespace, name).filter(g -> g.getSpec() != null);
         if (found.isEmpty()) {
-            podTimes.timed(namespace + "/" + name, List.of(), clock.instant(), heartbeats.asking(), api.observedSince());
+            podTimes.withTimes(namespace + "/" + name, List.of(), clock.instant(), heartbeats.asking(), api.observedSince());
             return Optional.empty();
         }
         var group = found.get();
@@ -149,7 +149,7 @@ public final class Observer {
             seen.sights.put(node, node(api, node, Fences.of(node, fences, own), methods, seen, seeker));
         }
         // After the nodes: a stop is not overdue for a silence that has just ended.
-        var sights = podTimes.timed(declared.key(), read, began, asking, api.observedSince());
+        var sights = podTimes.withTimes(declared.key(), read, began, asking, api.observedSince());
         var asked = new RelocationReading(api, relocated).of(group);
         // A webhook may take its time to say no: it is asked only while nothing is to be done.
         var refusing = Optional.of(namespace).filter(_ -> !read.isEmpty()
@@ -168,7 +168,7 @@ public final class Observer {
     }
 
     private AgentObservations testimony(String uid, GroupRecord record, List<Pod> pods) {
-        return agents.observations(uid, record).withAgentVolume(pods.stream().anyMatch(AgentCsiDriver::asked));
+        return agents.observations(uid, record).withAgentVolume(pods.stream().anyMatch(AgentCsiDriver::hasAgentVolume));
     }
 
     /** A storage may know an epoch as fencing token: a group made anew over what runs begins above it. */

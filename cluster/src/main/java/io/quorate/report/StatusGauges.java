@@ -39,7 +39,7 @@ public final class StatusGauges {
     }
 
     /** Replaces what was shown before. */
-    public void show(Collection<ResourceGroup> all, Collection<FencingMethod> fencing) {
+    public void update(Collection<ResourceGroup> all, Collection<FencingMethod> fencing) {
         groups.register(all.stream().map(StatusGauges::state).collect(Collectors.groupingBy(t -> t,
                 Collectors.counting())).entrySet()
                 .stream().<MultiGauge.Row<?>>map(e -> MultiGauge.Row.of(e.getKey(), e.getValue())).toList(), true);

@@ -46,7 +46,7 @@ class StatusGaugesTest {
 
     @Test
     void a_group_is_named_only_while_something_is_wrong_with_it() {
-        gauges.show(List.of(fine("a"), fine("b"), group("db", 2, "Ready False FenceNeeded", "Quorate True Majority",
+        gauges.update(List.of(fine("a"), fine("b"), group("db", 2, "Ready False FenceNeeded", "Quorate True Majority",
                 "Active Unknown NodeSilent", "Stalled True FenceNeeded", "ReadyToFailOver False NoMargin")), List.of());
 
         assertThat(shown()).containsExactly(
@@ -56,7 +56,7 @@ class StatusGaugesTest {
                 "quorate.groups False FenceNeeded = 1",
                 "quorate.groups True Active = 2");
 
-        gauges.show(List.of(fine("a"), fine("db")), List.of());
+        gauges.update(List.of(fine("a"), fine("db")), List.of());
 
         assertThat(shown()).containsExactly("quorate.groups True Active = 2");
     }
@@ -66,14 +66,14 @@ class StatusGaugesTest {
         var unseen = fine("a");
         unseen.setStatus(null);
 
-        gauges.show(List.of(unseen), List.of());
+        gauges.update(List.of(unseen), List.of());
 
         assertThat(shown()).containsExactly("quorate.groups Unknown  = 1");
     }
 
     @Test
     void a_group_that_runs_and_could_not_move_is_a_problem_and_one_that_is_stopped_is_none() {
-        gauges.show(List.of(
+        gauges.update(List.of(
                 group("db", 3, "Ready True Active", "Active True InstancesReady", "ReadyToFailOver False NoFencing"),
                 group("off", 3, "Ready True Stopped", "Active False Stopped", "ReadyToFailOver False NotActive")),
                 List.of());
@@ -90,7 +90,7 @@ class StatusGaugesTest {
                 metadata: {name: %s}
                 spec: {type: Person}
                 """;
-        gauges.show(List.of(), List.of(
+        gauges.update(List.of(), List.of(
                 Manifests.read(method.formatted("ipmi") + "status: {conditions: [{type: Ready, status: 'True'}]}",
                         FencingMethod.class),
                 Manifests.read(method.formatted("new"), FencingMethod.class)));

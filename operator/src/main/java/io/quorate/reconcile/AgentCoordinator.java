@@ -48,7 +48,7 @@ public final class AgentCoordinator implements AgentSyncHandler.Leader {
         if (annotationPending.get() && now - before > RETRY_INTERVAL.toNanos() && lastAttempt.compareAndSet(before, now)) {
             annotationPending.set(false);
             try {
-                AgentCsiDriver.heard(api);
+                AgentCsiDriver.enable(api);
             } catch (ApiException e) {
                 annotationPending.set(true);
                 LOG.warn("new pods do not wait for agents yet: {}", e.getMessage());

@@ -41,13 +41,13 @@ final class CachedFenceEvaluator {
      *
      * @param renewal of the node's Lease, as noted with a person's word
      */
-    record Glance(NodeFence fence, FencePlan plan, Optional<String> renewal) {}
+    record CachedFencePlan(NodeFence fence, FencePlan plan, Optional<String> renewal) {}
 
     private final FenceActor actor;
     private final FenceReading reading;
     private final Clock clock;
     private final Supplier<InformerCache> watched;
-    private final Map<String, Instant> looked = new ConcurrentHashMap<>();
+    private final Map<String, Instant> onLiveRead = new ConcurrentHashMap<>();
 
     CachedFenceEvaluator(FenceActor actor, FenceReading reading, Clock clock, Supplier<InformerCache> watched) {
         this.actor = actor;
@@ -57,33 +57,33 @@ final class CachedFenceEvaluator {
     }
 
     /** Methods, and all fences that there are. */
-    record Beside(List<FencingMethod> methods, List<NodeFence> fences) {}
+    record FenceContext(List<FencingMethod> methods, List<NodeFence> fences) {}
 
     /**
      * What was told, for a look at this fence; empty if it has to be asked for: an attempt may be about to begin, which must not
      * be a second one, or a watch may have fallen silent.
      */
-    Optional<Beside> beside(NodeFence fence) {
-        return !told(fence.getMetadata().getName()) || Fences.tried(fence) || !lately(fence)
+    Optional<FenceContext> cachedContext(NodeFence fence) {
+        return !isInCache(fence.getMetadata().getName()) || Fences.tried(fence) || !lately(fence)
                 ? Optional.empty()
                 : Optional.of(told());
     }
 
-    private Beside told() {
-        return new Beside(Unreadable.without(watched.get().fencingMethods()),
+    private FenceContext told() {
+        return new FenceContext(Unreadable.without(watched.get().fencingMethods()),
                 Unreadable.without(watched.get().nodeFences()));
     }
 
     /** Whether the watch has told of it. */
-    boolean told(String name) {
+    boolean isInCache(String name) {
         return watched.get().nodeFence(name).isPresent();
     }
 
     /** The fence has been looked at. */
-    void looked(String name) { looked.put(name, clock.instant()); }
+    void onLiveRead(String name) { onLiveRead.put(name, clock.instant()); }
 
     /** It is gone. */
-    void forget(String name) { looked.remove(name); }
+    void forget(String name) { onLiveRead.remove(name); }
 
     /**
      * How it stands, if nothing is to be done about it but to write that, or that an attempt is to begin: it begins after a
@@ -91,7 +91,7 @@ final class CachedFenceEvaluator {
      *
      * @param waited whether a group waits for it, if that is known
      */
-    Optional<Glance> of(String name, Optional<Boolean> waited) {
+    Optional<CachedFencePlan> evaluate(String name, Optional<Boolean> waited) {
         return waited.isEmpty()
                 ? Optional.empty()
                 : watched.get().nodeFence(name).filter(f -> f.getSpec() != null)
@@ -102,11 +102,11 @@ final class CachedFenceEvaluator {
     /** Not after a jump of the clock either. The first time is as good as a look. */
     private boolean lately(NodeFence fence) {
         var now = clock.instant();
-        var last = looked.computeIfAbsent(fence.getMetadata().getName(), _ -> now);
+        var last = onLiveRead.computeIfAbsent(fence.getMetadata().getName(), _ -> now);
         return !last.isAfter(now) && last.plus(Fences.undecided(fence) ? UNDECIDED : DECIDED).isAfter(now);
     }
 
-    private Optional<Glance> glance(NodeFence fence, boolean waited) {
+    private Optional<CachedFencePlan> glance(NodeFence fence, boolean waited) {
         var node = watched.get().node(fence.getSpec().node());
         var told = told();
         var methods = Fences.selecting(node, told.methods(), List.of(fence));
@@ -125,6 +125,6 @@ final class CachedFenceEvaluator {
         return unclear || seen.over() || !written && (plan.verdict().isPresent() || seen.open().isPresent())
                 || reading.taint(seen, plan, node, methods) != FenceTaint.NOTHING
                         ? Optional.empty()
-                        : Optional.of(new Glance(fence, plan, renewal));
+                        : Optional.of(new CachedFencePlan(fence, plan, renewal));
     }
 }

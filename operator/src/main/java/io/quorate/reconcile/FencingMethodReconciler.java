@@ -73,7 +73,7 @@ public final class FencingMethodReconciler implements Reconciler<FencingMethod> 
 
     @Override
     public UpdateControl<FencingMethod> reconcile(FencingMethod method, Context<FencingMethod> context) {
-        var again = OperatorScope.by(namespace, method)
+        var again = OperatorScope.isManagedBy(namespace, method)
                 ? Retried.telling(method, () -> look(method))
                 : Optional.<Duration>empty();
         return again.map(d -> UpdateControl.<FencingMethod>noUpdate().rescheduleAfter(d))

@@ -25,8 +25,8 @@ import io.quorate.port.FencingApi;
 import io.quorate.port.InformerCache;
 import io.quorate.port.objects.OperatorScope;
 import io.quorate.port.objects.Unreadable;
-import io.quorate.reconcile.CachedFenceEvaluator.Beside;
-import io.quorate.reconcile.CachedFenceEvaluator.Glance;
+import io.quorate.reconcile.CachedFenceEvaluator.CachedFencePlan;
+import io.quorate.reconcile.CachedFenceEvaluator.FenceContext;
 import io.quorate.report.Events;
 import io.quorate.report.FenceMeter;
 import io.quorate.report.FenceView;
@@ -118,7 +118,7 @@ public final class NodeFenceReconciler implements Reconciler<NodeFence> {
     }
 
     private boolean own(NodeFence fence) {
-        return OperatorScope.by(namespace, fence);
+        return OperatorScope.isManagedBy(namespace, fence);
     }
 
     /** A group is in doubt about what these fences cover, and about nothing that others do: for those it waits no more. */
@@ -130,7 +130,7 @@ public final class NodeFenceReconciler implements Reconciler<NodeFence> {
 
     /** A group has begun to wait: does what is to be done about the fence, if its watch has told of it. It will tell. */
     public void lookIfTold(String name) {
-        if (glances.told(name)) {
+        if (glances.isInCache(name)) {
             look(name);
         }
     }
@@ -144,7 +144,7 @@ public final class NodeFenceReconciler implements Reconciler<NodeFence> {
             return Optional.of(UNDER_WAY);
         }
         try {
-            var glance = glances.of(name, awaited(name)).filter(g -> own(g.fence()));
+            var glance = glances.evaluate(name, awaited(name)).filter(g -> own(g.fence()));
             if (glance.isPresent()) {
                 return tell(glance.get());
             }
@@ -156,7 +156,7 @@ public final class NodeFenceReconciler implements Reconciler<NodeFence> {
         }
     }
 
-    private Optional<Duration> tell(Glance glance) {
+    private Optional<Duration> tell(CachedFencePlan glance) {
         return Optional.of(write(glance.fence(), glance.plan(), glance.renewal()) && glance.plan().verdict().isPresent()
                 ? UNTIL_BACK
                 : UNDER_WAY);
@@ -199,18 +199,18 @@ public final class NodeFenceReconciler implements Reconciler<NodeFence> {
             refused.remove(fence.getMetadata().getName());
             return Optional.empty();
         }
-        glances.looked(fence.getMetadata().getName());
+        glances.onLiveRead(fence.getMetadata().getName());
         if (plan.verdict().isEmpty()) {
             return Optional.of(UNDER_WAY);
         }
         return over ? Optional.empty() : Optional.of(UNTIL_BACK);
     }
 
-    private Beside beside(NodeFence fence) {
-        return glances.beside(fence)
-                .map(told -> new Beside(told.methods(),
+    private FenceContext beside(NodeFence fence) {
+        return glances.cachedContext(fence)
+                .map(told -> new FenceContext(told.methods(),
                         Fences.confirmed(told.fences(), f -> Fences.serves(f, fence), api::nodeFence)))
-                .orElseGet(() -> new Beside(api.fencingMethods(), api.nodeFences()));
+                .orElseGet(() -> new FenceContext(api.fencingMethods(), api.nodeFences()));
     }
 
     /** Whether a group waits for it; empty until one has said so, or might have, after a start of the operator. */

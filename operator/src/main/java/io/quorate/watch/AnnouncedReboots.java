@@ -82,7 +82,7 @@ final class AnnouncedReboots implements AutoCloseable {
     private synchronized void follow() {
         try {
             var named = client.resources(FencingMethod.class).list().getItems().stream()
-                    .filter(m -> OperatorScope.by(namespace, m))
+                    .filter(m -> OperatorScope.isManagedBy(namespace, m))
                     .flatMap(m -> Optional.ofNullable(m.getSpec()).map(s -> s.remediationTemplate()).stream())
                     .map(Kind::of).collect(Collectors.toSet());
             informers.keySet().stream().filter(k -> !named.contains(k)).forEach(this::leave);

@@ -26,12 +26,12 @@ public final class InformerStores {
 
     /** For kinds that are listened to in each namespace apart; null, the framework's own, where there are several. */
     public static <R extends HasMetadata> ItemStore<R> store(Settings settings) {
-        return store(settings, ObjectTrimmer::object);
+        return store(settings, ObjectTrimmer::trim);
     }
 
     /** Of those without a group it is enough to know that they are there. */
     static <R extends HasMetadata> ItemStore<R> workloads(Settings settings) {
-        return store(settings, w -> PodTemplates.group(w).isPresent() ? ObjectTrimmer.object(w) : bare(w));
+        return store(settings, w -> PodTemplates.group(w).isPresent() ? ObjectTrimmer.trim(w) : bare(w));
     }
 
     private static <R extends HasMetadata> ItemStore<R> store(Settings settings, UnaryOperator<R> reduced) {
@@ -43,10 +43,10 @@ public final class InformerStores {
         object.setMetadata(new ObjectMetaBuilder().withNamespace(meta.getNamespace()).withName(meta.getName())
                 .withUid(meta.getUid()).withResourceVersion(meta.getResourceVersion())
                 .withGeneration(meta.getGeneration()).build());
-        return ObjectTrimmer.object(object);
+        return ObjectTrimmer.trim(object);
     }
 
     static <R extends HasMetadata> ItemStore<R> store() {
-        return new TransformingItemStore<>(ObjectTrimmer::object);
+        return new TransformingItemStore<>(ObjectTrimmer::trim);
     }
 }

@@ -70,6 +70,6 @@ record JosdkInformerCache(String operator, IndexerResourceCache<ResourceGroup> g
 
     @Override
     public List<FencingMethod> fencingMethods() {
-        return methods.list().filter(m -> OperatorScope.by(operator, m)).toList();
+        return methods.list().filter(m -> OperatorScope.isManagedBy(operator, m)).toList();
     }
 }

@@ -85,17 +85,17 @@ class CachedFenceEvaluatorTest {
     /** A look has found that nothing is to be done now, and its status says how it stands. */
     private void looked(NodeFence fence, NodeFence... others) {
         var all = List.of(others).isEmpty() ? List.of(fence) : List.of(fence, others[0]);
-        told.hear(all, List.of(silent), api.methods);
+        told.sync(all, List.of(silent), api.methods);
         var seen = reading.heard(all, fence, Optional.of(silent), api.methods, true);
         var answered = seen.open().map(a -> seen.with(actor.answer(fence, api.methods, a, Optional.of(silent))))
                 .orElse(seen);
         fence.setStatus(FenceView.of(FencePlanner.plan(answered), fence, Optional.empty(), clock.instant()));
-        fences.looked(fence.getMetadata().getName());
+        fences.onLiveRead(fence.getMetadata().getName());
     }
 
     private boolean rests() { return rests(true); }
 
-    private boolean rests(boolean waited) { return fences.of("a", Optional.of(waited)).isPresent(); }
+    private boolean rests(boolean waited) { return fences.evaluate("a", Optional.of(waited)).isPresent(); }
 
     private NodeFence underWay(int ready) {
         var fence = fence("a", RUNNING);
@@ -107,11 +107,11 @@ class CachedFenceEvaluatorTest {
     /** Of two that had each written an attempt, before they were told of each other, both would begin. */
     @Test
     void what_else_there_is_counts_as_told_only_until_an_attempt_is_written() {
-        told.hear(List.of(fence("a", "[]")), List.of(silent), api.methods);
-        assertThat(fences.beside(fence("a", "[]"))).isPresent();
+        told.sync(List.of(fence("a", "[]")), List.of(silent), api.methods);
+        assertThat(fences.cachedContext(fence("a", "[]"))).isPresent();
 
-        assertThat(fences.beside(fence("a", RUNNING))).isEmpty();
-        assertThat(fences.beside(fence("untold", "[]"))).isEmpty();
+        assertThat(fences.cachedContext(fence("a", RUNNING))).isEmpty();
+        assertThat(fences.cachedContext(fence("untold", "[]"))).isEmpty();
     }
 
     @Test
@@ -129,7 +129,7 @@ class CachedFenceEvaluatorTest {
     @Test
     void another_fence_that_cannot_be_read_is_in_nobodys_way() {
         var fence = underWay(1);
-        told.hear(List.of(fence, Manifests.read("metadata: {name: x, uid: x}", NodeFence.class)), List.of(silent),
+        told.sync(List.of(fence, Manifests.read("metadata: {name: x, uid: x}", NodeFence.class)), List.of(silent),
                 api.methods);
 
         assertThat(rests()).isTrue();
@@ -155,7 +155,7 @@ class CachedFenceEvaluatorTest {
     @Test
     void the_node_is_back() {
         var fence = underWay(1);
-        told.hear(List.of(fence), List.of(node("b2")), api.methods);
+        told.sync(List.of(fence), List.of(node("b2")), api.methods);
 
         assertThat(rests()).isFalse();
     }
@@ -173,7 +173,7 @@ class CachedFenceEvaluatorTest {
     void nobody_has_said_yet_whether_a_group_waits() {
         underWay(1);
 
-        assertThat(fences.of("a", Optional.empty())).isEmpty();
+        assertThat(fences.evaluate("a", Optional.empty())).isEmpty();
     }
 
     /** That its attempt begins is written at a glance; who begins it looks first. */
@@ -183,11 +183,11 @@ class CachedFenceEvaluatorTest {
         looked(fence, fence("b", RUNNING));
         assertThat(attempts()).isEmpty();
 
-        told.hear(List.of(fence, fence("b", "[]")), List.of(silent), api.methods);
+        told.sync(List.of(fence, fence("b", "[]")), List.of(silent), api.methods);
         assertThat(attempts()).hasSize(1);
     }
 
-    private List<Attempt> attempts() { return fences.of("a", Optional.of(true)).orElseThrow().plan().attempts(); }
+    private List<Attempt> attempts() { return fences.evaluate("a", Optional.of(true)).orElseThrow().plan().attempts(); }
 
     /** It proves something for this one, too: that is decided in a look. */
     @Test
@@ -195,7 +195,7 @@ class CachedFenceEvaluatorTest {
         var fence = fence("a", "[]");
         looked(fence, fence("b", RUNNING));
 
-        told.hear(List.of(fence, fence("b", RUNNING.replace("Running", "Succeeded, serves: [a]"))), List.of(silent),
+        told.sync(List.of(fence, fence("b", RUNNING.replace("Running", "Succeeded, serves: [a]"))), List.of(silent),
                 api.methods);
         assertThat(rests()).isFalse();
     }

@@ -71,7 +71,7 @@ class GroupEvaluatorTest {
                 status: {conditions: [{type: Ready, status: 'True'}], nodeInfo: {bootID: boot-1}}
                 """).create();
         reconcileUntilIdle();
-        informers.hear(client);
+        informers.sync(client);
         reconcileUntilIdle();
     }
 
@@ -124,7 +124,7 @@ class GroupEvaluatorTest {
         permits.acquire();
         assertThat(isCachedPass()).isTrue();
         pod("db-0");
-        informers.hear(client);
+        informers.sync(client);
         assertThat(isCachedPass()).as("the live pass is resumed without a permit").isFalse();
 
         advanceSeconds(3);
@@ -150,7 +150,7 @@ class GroupEvaluatorTest {
     @Test
     void steps_are_planned_from_live_reads() {
         pod("db-0");
-        informers.hear(client);
+        informers.sync(client);
 
         var decision = evaluate().orElseThrow();
 
@@ -172,7 +172,7 @@ class GroupEvaluatorTest {
     private void suspend() {
         advanceSeconds(13);
         reconcileUntilIdle();
-        informers.hear(client);
+        informers.sync(client);
         assertThat(isCachedPass()).isTrue();
     }
 
@@ -193,7 +193,7 @@ class GroupEvaluatorTest {
                     g.getStatus().conditions().stream().filter(c -> !c.getType().equals("Suspended")).toList()));
             return g;
         });
-        informers.hear(client);
+        informers.sync(client);
 
         assertThat(evaluate().orElseThrow()).returns(false, d -> d.mode().isCached())
                 .satisfies(d -> assertThat(d.plan().report().condition("Suspended").answer())
@@ -225,7 +225,7 @@ class GroupEvaluatorTest {
             return g;
         });
         group.delete();
-        informers.hear(client);
+        informers.sync(client);
         reconcileUntilIdle();
 
         assertThat(evaluate().orElseThrow()).returns(true, d -> d.plan().released())
@@ -235,7 +235,7 @@ class GroupEvaluatorTest {
     @Test
     void an_expired_live_pass_reads_everything_again() {
         pod("db-0");
-        informers.hear(client);
+        informers.sync(client);
         assertThat(evaluate().orElseThrow().observation().state().pods()).hasSize(1);
         pod("db-1");
         assertThat(evaluate().orElseThrow().observation().state().pods()).as("the pass continues").hasSize(1);
@@ -248,7 +248,7 @@ class GroupEvaluatorTest {
     @Test
     void a_conflict_begins_a_new_live_pass() {
         pod("db-0");
-        informers.hear(client);
+        informers.sync(client);
         var step = evaluate().orElseThrow().plan().steps().getFirst();
         pod("db-1");
 
@@ -261,7 +261,7 @@ class GroupEvaluatorTest {
     @Test
     void a_deleted_group_has_no_decision() {
         client.resources(ResourceGroup.class).inNamespace("shop").withName("db").delete();
-        informers.hear(client);
+        informers.sync(client);
         assertThat(evaluate()).isEmpty();
     }
 }

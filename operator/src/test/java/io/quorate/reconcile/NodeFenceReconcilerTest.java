@@ -253,7 +253,7 @@ class NodeFenceReconcilerTest {
 
     /** The watches tell of all that there is, and of these fences. */
     private void tell(NodeFence... others) {
-        told.hear(Stream.concat(api.fences.values().stream(), Stream.of(others)).distinct().toList(),
+        told.sync(Stream.concat(api.fences.values().stream(), Stream.of(others)).distinct().toList(),
                 List.copyOf(api.nodes.values()), api.methods);
     }
 

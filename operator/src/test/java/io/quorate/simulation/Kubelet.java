@@ -174,7 +174,7 @@ final class Kubelet {
         } else {
             machine.awaited.putIfAbsent(uid, new Machine.Container(pod.getMetadata().getName(), uid,
                     Controllers.group(pod), Controllers.resource(pod), random.nextInt(8) == 0,
-                    AgentCsiDriver.asked(pod)));
+                    AgentCsiDriver.hasAgentVolume(pod)));
         }
     }
 

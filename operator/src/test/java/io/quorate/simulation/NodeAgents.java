@@ -75,7 +75,7 @@ final class NodeAgents {
 
     /** A person restarts what has waited for an agent. Once there is no such pod any more, the agents go. */
     private void takeAway() {
-        var asking = world.server.pods.values().stream().filter(AgentCsiDriver::asked).toList();
+        var asking = world.server.pods.values().stream().filter(AgentCsiDriver::hasAgentVolume).toList();
         if (asking.isEmpty()) {
             installed = false;
             terms = Optional.empty();

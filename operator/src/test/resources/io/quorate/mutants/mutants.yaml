@@ -235,10 +235,10 @@
 - {rule: a node that renews less often is not lost between two renewals, file: observe/heartbeat/Heartbeats.java, find: "return more <= 0 ? Duration.ZERO :", replace: "return true ? Duration.ZERO :"}
 - {rule: a node that renews less often than its Lease says is not lost between two renewals, file: observe/heartbeat/RenewIntervalEstimator.java, find: "&& d.compareTo(MOST) <= 0", replace: "&& false"}
 - {rule: as long as an operator knows few renewals of a node it does not believe that one is late, file: observe/heartbeat/Heartbeats.java, find: "possible.compareTo(slack) > 0", replace: "false"}
-- {rule: renewals that nobody could see give no more time, file: observe/heartbeat/Heartbeats.java, find: "? beat.pace().unseen()", replace: "? beat.pace()"}
+- {rule: renewals that nobody could see give no more time, file: observe/heartbeat/Heartbeats.java, find: "? beat.pace().afterConnectionLoss()", replace: "? beat.pace()"}
 - {rule: a late renewal gives no more time, file: observe/heartbeat/RenewIntervalEstimator.java, find: ".sorted()", replace: ".sorted(java.util.Comparator.reverseOrder())"}
 - {rule: a kubelet that starts anew renews no more often for that, file: observe/heartbeat/RenewIntervalEstimator.java, find: ".skip(apart.size() - ENOUGH)", replace: ""}
-- {rule: renewals that only a look finds give no more time, file: observe/heartbeat/Heartbeats.java, find: ".read(written(lease))", replace: ".told(written(lease))"}
+- {rule: renewals that only a look finds give no more time, file: observe/heartbeat/Heartbeats.java, find: ".withLiveRead(written(lease))", replace: ".told(written(lease))"}
 - {rule: a Lease seen for the first time proves nothing, file: observe/heartbeat/Heartbeats.java, find: "!renewed.isEmpty() && isNew(version, now)", replace: "!renewed.isEmpty() && (before == null || isNew(version, now))"}
 - {rule: a renewal that may be old proves nothing, file: observe/heartbeat/Heartbeats.java, find: "m.revision() < version && now", replace: "now"}
 - {rule: a watch that is behind tells nothing, file: observe/heartbeat/Heartbeats.java, find: "|| version(lease) < before.version()", replace: ""}
@@ -523,7 +523,7 @@
 - {rule: a refusal that looks like a lost race is told, file: act/Actor.java, find: "&& unchanged(seen, sight).isEmpty()", replace: ""}
 - {rule: an owner that a claim excludes is passed over, file: observe/capacity/Barriers.java, find: ".filter(n -> !n.equals(node.getMetadata().getName())).map(n -> \"claim \"", replace: ".filter(n -> false).map(n -> \"claim \""}
 - {rule: who may run nowhere until somebody changes something asks for a person, file: core/report/StalledCondition.java, find: ".or(() -> unplaced(s))", replace: ""}
-- {rule: what another operator can fence this one cannot, file: port/client/KubernetesApi.java, find: ".filter(m -> OperatorScope.by(operator, m))", replace: ""}
+- {rule: what another operator can fence this one cannot, file: port/client/KubernetesApi.java, find: ".filter(m -> OperatorScope.isManagedBy(operator, m))", replace: ""}
 - {rule: a start is timed by who looks on and not by who admitted it, file: core/rules/StartTimeout.java, find: "s.state().now().plus(l).minus(p.notReadyFor())", replace: "instance.since().plus(l)"}
 - {rule: the wait at the gate is no time of a start, file: observe/workload/PodTimes.java, find: "if (!p.ready() && !p.gate())", replace: "if (!p.ready())"}
 # A look, and what is known without one

@@ -157,7 +157,7 @@ public final class Heartbeats {
     /** The Lease, read from the API server; what is asked for is never older than the question. */
     public synchronized void read(Lease lease, long askedAt) {
         var node = lease.getMetadata().getName();
-        take(lease, pace(beats.get(node)).read(written(lease)), askedAt);
+        take(lease, pace(beats.get(node)).withLiveRead(written(lease)), askedAt);
     }
 
     /** The Lease was asked for, and there is none. */
@@ -174,7 +174,7 @@ public final class Heartbeats {
             return false;
         }
         var proven = proven(before);
-        take(lease, pace(before).told(written(lease)), nanoTime.getAsLong());
+        take(lease, pace(before).withWatchEvent(written(lease)), nanoTime.getAsLong());
         return !proven && proven(beats.get(node));
     }
 
@@ -219,7 +219,7 @@ public final class Heartbeats {
         if (beat == null) {
             return RenewIntervalEstimator.UNKNOWN;
         }
-        return beat.seenAt() < sightedSince ? beat.pace().unseen() : beat.pace();
+        return beat.seenAt() < sightedSince ? beat.pace().afterConnectionLoss() : beat.pace();
     }
 
     private static Duration promised(Lease lease) {
@@ -261,7 +261,7 @@ public final class Heartbeats {
         }
         var down = silence.compareTo(down(beat)) >= 0;
         if (down) {
-            var possible = slack(beat.pace().possible(Duration.ofNanos(beat.interval())));
+            var possible = slack(beat.pace().maxPlausibleInterval(Duration.ofNanos(beat.interval())));
             if (possible.compareTo(slack) > 0) {
                 // No more: a node that renews still less often would not stay Ready.
                 var most = slack.plus(delay);

@@ -26,18 +26,18 @@ record RenewIntervalEstimator(Optional<ZonedDateTime> last, List<Duration> apart
     private static final Duration MOST = Duration.ofMinutes(5);
 
     /** The watch leaves none out. */
-    RenewIntervalEstimator told(Optional<ZonedDateTime> renewed) {
+    RenewIntervalEstimator withWatchEvent(Optional<ZonedDateTime> renewed) {
         var more = last.flatMap(l -> renewed.map(r -> Duration.between(l, r))).stream();
         return new RenewIntervalEstimator(renewed, Stream.concat(more, apart.stream()).limit(KEPT).toList());
     }
 
     /** Who asks finds the last of several, and the later the longer it waits. */
-    RenewIntervalEstimator read(Optional<ZonedDateTime> renewed) {
+    RenewIntervalEstimator withLiveRead(Optional<ZonedDateTime> renewed) {
         return new RenewIntervalEstimator(renewed, apart);
     }
 
     /** Nobody could see it for a while, and it may have been kept from renewing: how long that took tells nothing. */
-    RenewIntervalEstimator unseen() {
+    RenewIntervalEstimator afterConnectionLoss() {
         return new RenewIntervalEstimator(Optional.empty(), apart);
     }
 
@@ -49,7 +49,7 @@ record RenewIntervalEstimator(Optional<ZonedDateTime> last, List<Duration> apart
     }
 
     /** What that may turn out to be: while few are known, as after a start of the operator, each may have come when it was to. */
-    Duration possible(Duration promised) {
+    Duration maxPlausibleInterval(Duration promised) {
         return apart.size() < ENOUGH
                 ? late(promised, apart.stream().max(Comparator.naturalOrder()))
                 : interval(promised);

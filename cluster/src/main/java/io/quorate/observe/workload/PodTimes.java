@@ -41,7 +41,7 @@ public final class PodTimes {
      * @param asked the same by {@link Heartbeats#asking}
      * @param since they were so then, or later
      */
-    public List<ObservedPod> timed(String group, List<ObservedPod> pods, Instant now, long asked, long since) {
+    public List<ObservedPod> withTimes(String group, List<ObservedPod> pods, Instant now, long asked, long since) {
         var nextEnds = new HashMap<String, Time>();
         var nextUnready = new HashMap<String, Time>();
         var timed = pods.stream().map(p -> {

@@ -29,7 +29,7 @@ public final class SharedVolumes {
     private static boolean shared(ApiReader api, Pod pod, Volume volume) {
         var claim = volume.getPersistentVolumeClaim();
         return claim == null
-                ? !AgentCsiDriver.of(volume)
+                ? !AgentCsiDriver.isAgentVolume(volume)
                 : api.persistentVolumeClaim(pod.getMetadata().getNamespace(), claim.getClaimName())
                         .map(c -> c.getSpec().getVolumeName()).flatMap(api::persistentVolume)
                         .filter(v -> alone(api, pod, v.getSpec())).isEmpty();
@@ -38,6 +38,6 @@ public final class SharedVolumes {
     private static boolean alone(ApiReader api, Pod pod, PersistentVolumeSpec volume) {
         return volume.getHostPath() != null || volume.getLocal() != null
                 || !volume.getAccessModes().contains(MANY) && volume.getCsi() != null
-                        && Attachments.has(api, pod, volume.getCsi());
+                        && Attachments.isDetachable(api, pod, volume.getCsi());
     }
 }

@@ -211,7 +211,7 @@ public final class KubernetesApi implements Api, FencingApi, AdmissionApi, Secre
     @Override
     public List<FencingMethod> fencingMethods() {
         return Unreadable.without(call(() -> client.resources(FencingMethod.class).list().getItems())).stream()
-                .filter(m -> OperatorScope.by(operator, m)).toList();
+                .filter(m -> OperatorScope.isManagedBy(operator, m)).toList();
     }
 
     @Override
@@ -410,7 +410,7 @@ public final class KubernetesApi implements Api, FencingApi, AdmissionApi, Secre
                 .withGracePeriodSeconds(graceSeconds.isPresent() ? graceSeconds.getAsLong() : null).build();
         var answer = call(() -> client.raw("/" + path(namespace, name), "DELETE", options));
         return client.getKubernetesSerialization().<KubernetesResource>unmarshal(answer) instanceof Pod pod
-                ? Optional.of(ObjectTrimmer.object(pod))
+                ? Optional.of(ObjectTrimmer.trim(pod))
                 : Optional.empty();
     }
 
@@ -444,7 +444,7 @@ public final class KubernetesApi implements Api, FencingApi, AdmissionApi, Secre
 
     private static <T> T call(Supplier<T> request) {
         try {
-            return ObjectTrimmer.answer(request.get());
+            return ObjectTrimmer.trimResponse(request.get());
         } catch (KubernetesClientException e) {
             throw told(e);
         }

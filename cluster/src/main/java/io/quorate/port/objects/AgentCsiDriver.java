@@ -19,24 +19,24 @@ public final class AgentCsiDriver {
     private AgentCsiDriver() {}
 
     /** Whether new pods are to wait for agents. */
-    public static boolean ready(AdmissionApi api) {
+    public static boolean isEnabled(AdmissionApi api) {
         return api.csiDriver(NAME).map(d -> d.getMetadata().getAnnotations())
                 .filter(a -> HEARD.equals(a.get(ANNOTATION))).isPresent();
     }
 
     /** An agent was heard: each one that begins anew says so, and mostly that is known. */
-    public static void heard(AdmissionApi api) {
-        if (!ready(api)) {
+    public static void enable(AdmissionApi api) {
+        if (!isEnabled(api)) {
             api.annotateCsiDriver(NAME, ANNOTATION, HEARD);
         }
     }
 
     /** Whether a pod waits for the agent of its node. */
-    public static boolean asked(Pod pod) {
-        return pod.getSpec().getVolumes().stream().anyMatch(AgentCsiDriver::of);
+    public static boolean hasAgentVolume(Pod pod) {
+        return pod.getSpec().getVolumes().stream().anyMatch(AgentCsiDriver::isAgentVolume);
     }
 
-    public static boolean of(Volume volume) {
+    public static boolean isAgentVolume(Volume volume) {
         return Optional.ofNullable(volume.getCsi()).filter(c -> NAME.equals(c.getDriver())).isPresent();
     }
 }

@@ -19,7 +19,7 @@ public final class Attachments {
     private Attachments() {}
 
     /** Whether a pod's node loses the volume with its attachment: there are drivers that only pretend to attach. */
-    public static boolean has(ApiReader api, Pod pod, CSIPersistentVolumeSource volume) {
+    public static boolean isDetachable(ApiReader api, Pod pod, CSIPersistentVolumeSource volume) {
         return api.volumeAttachment(name(volume, pod))
                 .filter(a -> a.getMetadata().getFinalizers().stream().anyMatch(f -> f.startsWith(ATTACHER)))
                 .isPresent();
@@ -29,7 +29,7 @@ public final class Attachments {
      * Takes the volumes of a pod away from its node: what is still on its way from there does not arrive any more, and the next node
      * need not wait for six minutes.
      */
-    public static void end(Api api, Pod pod) {
+    public static void detachAll(Api api, Pod pod) {
         ClaimedVolumes.volumes(api, ClaimedVolumes.claims(api, pod)).map(v -> v.getSpec().getCsi())
                 .filter(Objects::nonNull)
                 .map(v -> name(v, pod)).forEach(api::deleteVolumeAttachment);

@@ -19,18 +19,18 @@ public final class ObjectTrimmer {
     private ObjectTrimmer() {}
 
     /** What the API server has answered: an object, several, or something else. */
-    public static <T> T answer(T answer) {
+    public static <T> T trimResponse(T answer) {
         switch (answer) {
-            case HasMetadata object -> object(object);
-            case Collection<?> all -> all.forEach(ObjectTrimmer::answer);
+            case HasMetadata object -> trim(object);
+            case Collection<?> all -> all.forEach(ObjectTrimmer::trimResponse);
             case null, default -> {
             }
         }
         return answer;
     }
 
-    public static <R extends HasMetadata> R object(R object) {
-        object.getMetadata().setManagedFields(object instanceof Pod pod ? StatusWriters.reduced(pod) : null);
+    public static <R extends HasMetadata> R trim(R object) {
+        object.getMetadata().setManagedFields(object instanceof Pod pod ? StatusWriters.trimmed(pod) : null);
         if (object instanceof Node node && node.getStatus() != null) {
             reduce(node.getStatus());
         }
@@ -52,7 +52,7 @@ public final class ObjectTrimmer {
 
     /** What it asks of its node is left, not what it does there. */
     private static void reduce(PodSpec spec) {
-        spec.setVolumes(spec.getVolumes().stream().filter(v -> !OwnVolumes.has(v)).toList());
+        spec.setVolumes(spec.getVolumes().stream().filter(v -> !UnsharedVolumes.isUnshared(v)).toList());
         Stream.of(spec.getInitContainers(), spec.getContainers()).flatMap(List::stream).forEach(ObjectTrimmer::reduce);
     }
 

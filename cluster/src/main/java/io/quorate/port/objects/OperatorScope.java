@@ -10,7 +10,7 @@ public final class OperatorScope {
     private OperatorScope() {}
 
     /** Whether it is the one of this namespace: an object that names none is for all of them. */
-    public static boolean by(String namespace, HasMetadata object) {
+    public static boolean isManagedBy(String namespace, HasMetadata object) {
         return Optional.ofNullable(object.getMetadata().getLabels()).map(l -> l.get(Names.OPERATOR_LABEL))
                 .filter(n -> !n.equals(namespace)).isEmpty();
     }

@@ -28,7 +28,7 @@ public final class StatusWriters {
     }
 
     /** Without the other fields that they wrote. */
-    static List<ManagedFieldsEntry> reduced(Pod pod) {
+    static List<ManagedFieldsEntry> trimmed(Pod pod) {
         return of(pod).map(m -> new ManagedFieldsEntryBuilder().withManager(m.getManager()).withTime(m.getTime())
                 .withSubresource(m.getSubresource()).withFieldsV1(ownsPhase(m) ? PHASE : null).build()).toList();
     }

@@ -35,13 +35,13 @@ class RenewIntervalEstimatorTest {
             0 60 120 180 | 60 | enough are known, and it is
             """)
     void as_long_as_few_renewals_are_known_each_may_have_come_in_time(String renewals, int interval, String why) {
-        assertThat(told(renewals).possible(Duration.ofSeconds(10))).as(why).isEqualTo(Duration.ofSeconds(interval));
+        assertThat(told(renewals).maxPlausibleInterval(Duration.ofSeconds(10))).as(why).isEqualTo(Duration.ofSeconds(interval));
     }
 
     private static RenewIntervalEstimator told(String renewals) {
         var pace = RenewIntervalEstimator.UNKNOWN;
         for (var second : renewals.split(" ")) {
-            pace = pace.told(Optional.of(START.plusSeconds(Long.parseLong(second))));
+            pace = pace.withWatchEvent(Optional.of(START.plusSeconds(Long.parseLong(second))));
         }
         return pace;
     }

@@ -54,7 +54,7 @@ class PodTimesTest {
 
         var jumped = NOW.plusSeconds(3600);
         assertThat(
-                times.timed("db", List.of(pod("1", 30, jumped)), jumped, time.get(), time.get()).getFirst().deletedAt())
+                times.withTimes("db", List.of(pod("1", 30, jumped)), jumped, time.get(), time.get()).getFirst().deletedAt())
                 .contains(jumped.plusSeconds(30));
     }
 
@@ -66,7 +66,7 @@ class PodTimesTest {
         heartbeats.contact();
 
         assertThat(times
-                .timed("db", List.of(pod("1", 30, NOW.plusSeconds(100))), NOW.plusSeconds(100), time.get(), time.get())
+                .withTimes("db", List.of(pod("1", 30, NOW.plusSeconds(100))), NOW.plusSeconds(100), time.get(), time.get())
                 .getFirst()
                 .deletedAt()).contains(NOW.plusSeconds(130));
     }
@@ -89,7 +89,7 @@ class PodTimesTest {
         assertThat(notReadyFor(0)).isZero();
         assertThat(notReadyFor(40)).isEqualTo(40);
 
-        times.timed("db", List.of(), NOW, time.get(), time.get());
+        times.withTimes("db", List.of(), NOW, time.get(), time.get());
 
         assertThat(notReadyFor(50)).isZero();
     }
@@ -112,7 +112,7 @@ class PodTimesTest {
     void a_start_begins_behind_the_gate() {
         var gated = new PodBuilder().withNewMetadata().withName("db-0").withUid("1").endMetadata().withNewSpec()
                 .addNewSchedulingGate(Names.GATE).endSpec().withNewStatus().endStatus().build();
-        times.timed("db", List.of(read(gated, NOW)), NOW, time.get(), time.get());
+        times.withTimes("db", List.of(read(gated, NOW)), NOW, time.get(), time.get());
 
         assertThat(notReadyFor(1000)).isZero();
         assertThat(notReadyFor(1040)).isEqualTo(40);
@@ -124,16 +124,16 @@ class PodTimesTest {
         var slow = new PodTimes(new Heartbeats(time::get, Duration.ofSeconds(20), Duration.ofSeconds(60)));
         var unplaced = read(new PodBuilder().withNewMetadata().withName("db-0").withUid("1").endMetadata().withNewSpec()
                 .endSpec().withNewStatus().endStatus().build(), NOW);
-        slow.timed("db", List.of(unplaced), NOW, 0, 0);
+        slow.withTimes("db", List.of(unplaced), NOW, 0, 0);
         time.set(TimeUnit.SECONDS.toNanos(65));
 
-        assertThat(slow.timed("db", List.of(unplaced), NOW, time.get(), time.get())).singleElement()
+        assertThat(slow.withTimes("db", List.of(unplaced), NOW, time.get(), time.get())).singleElement()
                 .returns(Duration.ofSeconds(5), ObservedPod::notReadyFor);
     }
 
     private long notReadyFor(int seconds) {
         pass(seconds);
-        return times.timed("db", List.of(pod("1", 0, NOW)), NOW, time.get(), time.get()).getFirst().notReadyFor()
+        return times.withTimes("db", List.of(pod("1", 0, NOW)), NOW, time.get(), time.get()).getFirst().notReadyFor()
                 .toSeconds();
     }
 
@@ -147,7 +147,7 @@ class PodTimesTest {
         pass(seconds);
         var now = NOW.plusSeconds(seconds);
         return Duration.between(NOW,
-                times.timed(group, List.of(pod(uid, grace, now)), now, time.get(), time.get()).getFirst().deletedAt()
+                times.withTimes(group, List.of(pod(uid, grace, now)), now, time.get(), time.get()).getFirst().deletedAt()
                         .orElseThrow())
                 .toSeconds();
     }

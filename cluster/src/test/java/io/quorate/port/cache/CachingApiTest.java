@@ -73,16 +73,16 @@ class CachingApiTest {
 
     @Test
     void a_cached_pass_sees_its_own_write_until_the_informer_has_a_newer_version() {
-        group.informers.hear(client);
+        group.informers.sync(client);
         group.writeEpoch("2");
         group.cache.endLive(false);
         assertThat(group.epoch()).isEqualTo("2");
 
-        group.informers.hear(client);
+        group.informers.sync(client);
         assertThat(group.epoch()).isEqualTo("2");
 
         group.writeEpochElsewhere("3");
-        group.informers.hear(client);
+        group.informers.sync(client);
         assertThat(group.epoch()).isEqualTo("3");
     }
 

@@ -84,7 +84,7 @@ class CachingReaderTest {
 
     @Test
     void a_cached_pass_reads_watched_kinds_from_the_informers() {
-        group.informers.hear(client);
+        group.informers.sync(client);
         group.readAll();
         group.cache.endLive(false);
         client.pods().inNamespace("shop").withName("db-0")
@@ -160,7 +160,7 @@ class CachingReaderTest {
                 metadata: {namespace: shop, name: db}
                 spec: {template: {metadata: {labels: {quorate.io/group: db}}}}
                 """).create();
-        group.informers.hear(client);
+        group.informers.sync(client);
         group.cache.endLive(false);
         assertThat(group.requests(() -> assertThat(group.api().statefulSet("shop", "db")).isPresent())).isZero();
 
@@ -172,7 +172,7 @@ class CachingReaderTest {
     void a_workload_whose_template_has_lost_the_group_label_is_read_live() {
         client.resource("apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {namespace: shop, name: db}\nspec: {}")
                 .create();
-        group.informers.hear(client);
+        group.informers.sync(client);
         group.cache.endLive(false);
         assertThat(group.requests(() -> assertThat(group.api().statefulSet("shop", "db")).isPresent())).isEqualTo(1);
     }

@@ -26,11 +26,11 @@ class SharedReadsTest {
         var record = group.api().configMap("shop", "record").orElseThrow();
         assertThat(group.shared.hasChanged(record)).as("the informer lacks it").isTrue();
 
-        group.informers.hear(client);
+        group.informers.sync(client);
         assertThat(group.shared.hasChanged(record)).isFalse();
 
         group.writeEpochElsewhere("2");
-        group.informers.hear(client);
+        group.informers.sync(client);
         assertThat(group.shared.hasChanged(record)).isTrue();
     }
 }

@@ -13,10 +13,10 @@ class OperatorScopeTest {
     void what_names_another_operator_is_left_to_it() {
         var method = new FencingMethod();
         method.setMetadata(new ObjectMeta());
-        assertThat(OperatorScope.by("quorate-system", method)).isTrue();
+        assertThat(OperatorScope.isManagedBy("quorate-system", method)).isTrue();
 
         method.getMetadata().setLabels(Map.of("quorate.io/operator", "quorate-system"));
-        assertThat(OperatorScope.by("quorate-system", method)).isTrue();
-        assertThat(OperatorScope.by("elsewhere", method)).isFalse();
+        assertThat(OperatorScope.isManagedBy("quorate-system", method)).isTrue();
+        assertThat(OperatorScope.isManagedBy("elsewhere", method)).isFalse();
     }
 }

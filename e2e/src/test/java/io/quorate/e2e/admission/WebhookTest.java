@@ -100,8 +100,8 @@ class WebhookTest {
         var before = plane.audit().mark();
         try (var operator = plane.clientFor(plane.serviceAccountKubeconfig(Cluster.INSTALLED, "quorate"))) {
             var api = new KubernetesApi(operator, Cluster.INSTALLED);
-            AgentCsiDriver.heard(api);
-            AgentCsiDriver.heard(api);
+            AgentCsiDriver.enable(api);
+            AgentCsiDriver.enable(api);
             plane.client().resource(ATTACHED).create();
             api.deleteVolumeAttachment("of-a-halted-pod");
         }

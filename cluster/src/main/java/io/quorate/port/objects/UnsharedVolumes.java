@@ -5,11 +5,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Volumes that begin anew with each pod, or belong to its node: no other node ever writes there. */
-final class OwnVolumes {
+final class UnsharedVolumes {
 
-    private OwnVolumes() {}
+    private UnsharedVolumes() {}
 
-    static boolean has(Volume volume) {
+    static boolean isUnshared(Volume volume) {
         var csi = volume.getCsi();
         return csi != null && Boolean.TRUE.equals(csi.getReadOnly())
                 || Stream.of(volume.getConfigMap(), volume.getSecret(), volume.getEmptyDir(), volume.getHostPath(),
