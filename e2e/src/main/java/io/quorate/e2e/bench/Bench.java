@@ -13,27 +13,27 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code e2e/bench}: what Quorate costs where there are many nodes and groups. The script checks the arguments. */
+/** The benchmark behind {@code e2e/bench}. The script validates the arguments. */
 public final class Bench implements DemoStory {
 
-    /** What one is about, by its name on the command line. */
+    /** The benchmarks, named as on the command line. */
     enum Subject {
         FAILOVER, LOSS, SCALE
     }
 
     /**
-     * What to play.
+     * The benchmark to run, and its size.
      *
-     * @param nodes of the cluster, in the end
-     * @param groups that there are at once
+     * @param nodes the final number of nodes in the cluster
+     * @param groups the number of groups that exist at the same time
      */
     public record Size(Subject subject, int nodes, int groups) {
 
-        private static final Pattern ASKED = Pattern.compile("(failover|loss|scale)=(\\d+),(\\d+)");
+        private static final Pattern ARGUMENT = Pattern.compile("(failover|loss|scale)=(\\d+),(\\d+)");
 
-        /** @param words one of them {@code SUBJECT=NODES,GROUPS}, if one is asked for */
-        public static Optional<Size> asked(List<String> words) {
-            return words.stream().map(ASKED::matcher).filter(Matcher::matches).findFirst()
+        /** Parses the first argument of the form {@code SCENARIO=NODES,GROUPS}, if there is one. */
+        public static Optional<Size> asked(List<String> arguments) {
+            return arguments.stream().map(ARGUMENT::matcher).filter(Matcher::matches).findFirst()
                     .map(m -> new Size(Subject.valueOf(m.group(1).toUpperCase(Locale.ROOT)),
                             Integer.parseInt(m.group(2)), Integer.parseInt(m.group(3))));
         }
@@ -49,7 +49,7 @@ public final class Bench implements DemoStory {
         this.size = size;
         this.timeline = timeline;
         check = new Check(timeline, () -> {}, Duration.ofMinutes(30));
-        timeline.does("install Quorate, and start its operator");
+        timeline.does("Install Quorate and start the operator");
         cluster = new BenchCluster(plane, chart, switch (size.subject()) {
             case FAILOVER -> FailoverCost.lost(size.nodes());
             case LOSS -> List.of(LossCost.LOST);
@@ -69,7 +69,7 @@ public final class Bench implements DemoStory {
 
     @Override
     public String costsAre() {
-        return "On %d cores, which the API server and all nodes share:"
+        return "Results on %d cores, shared by the control plane, the operator and all nodes:"
                 .formatted(Runtime.getRuntime().availableProcessors());
     }
 
@@ -81,7 +81,7 @@ public final class Bench implements DemoStory {
 
     @Override
     public void look() {
-        // Thousands of groups are no table.
+        // A table of thousands of groups would be unreadable, so none is printed.
     }
 
     @Override

@@ -28,15 +28,18 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 
-/** Many nodes, of which a few can be lost, a Job that fences them, and an operator with the chart's defaults. */
+/**
+ * The benchmark's cluster: many simulated nodes, a few of which can be crashed, a fencing Job, and an operator with the
+ * chart's defaults.
+ */
 final class BenchCluster implements AutoCloseable {
 
     static final String NAMESPACE = "bench";
-    private static final String PLAIN = "plain";
-    private static final String OPERATOR = "quorate-system";
-    private static final Duration REST = Duration.ofSeconds(3);
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
-    private static final String METHOD = """
+    private static final String PLAIN_NAMESPACE = "plain";
+    private static final String OPERATOR_NAMESPACE = "quorate-system";
+    private static final Duration QUIET_PERIOD = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final String SETUP = """
             apiVersion: v1
             kind: Namespace
             metadata: {name: bench}
@@ -75,27 +78,28 @@ final class BenchCluster implements AutoCloseable {
 
     private final ControlPlane plane;
     private final KwokFleet fleet;
-    private final Map<String, KwokNode> mortal = new TreeMap<>();
+    private final Map<String, KwokNode> crashable = new TreeMap<>();
     private final StandInAgent agent;
     private OperatorProcess operator;
     private OperatorMetrics metrics;
 
-    /** @param mortal names of the nodes that can be lost */
-    BenchCluster(ControlPlane plane, Path chart, List<String> mortal) {
+    /** @param crashable the names of the nodes that {@link #crash} accepts */
+    BenchCluster(ControlPlane plane, Path chart, List<String> crashable) {
         this.plane = plane;
-        Installation.install(plane, chart, OPERATOR);
-        create(METHOD);
+        Installation.install(plane, chart, OPERATOR_NAMESPACE);
+        create(SETUP);
         fleet = new KwokFleet(plane, "node");
-        mortal.forEach(name -> this.mortal.put(name, new KwokNode(plane, name)));
-        KwokNode.bootAll(List.copyOf(this.mortal.values()));
-        agent = new StandInAgent(plane, OPERATOR, this.mortal);
+        crashable.forEach(name -> this.crashable.put(name, new KwokNode(plane, name)));
+        KwokNode.bootAll(List.copyOf(this.crashable.values()));
+        agent = new StandInAgent(plane, OPERATOR_NAMESPACE, this.crashable);
         startOperator();
     }
 
     void startOperator() {
         var port = Ports.choose().api();
-        // It leads without a Lease: what is counted is for groups. Its memory is that of the chart's container.
-        operator = OperatorProcess.start(plane, OPERATOR, Map.of("QUORATE_KUBELET_MANAGERS", "kubelet,kwok",
+        // Leader election is off, so that all counted requests are for groups. The JVM options match those of the
+        // chart's container.
+        operator = OperatorProcess.start(plane, OPERATOR_NAMESPACE, Map.of("QUORATE_KUBELET_MANAGERS", "kubelet,kwok",
                 "JAVA_TOOL_OPTIONS", "-Xms8m -XX:+UseStringDeduplication",
                 "QUORATE_LEASE_NAME", "", "QUORATE_HTTP_PORT", Integer.toString(port)));
         metrics = new OperatorMetrics(port);
@@ -107,13 +111,13 @@ final class BenchCluster implements AutoCloseable {
 
     String memory() { return operator.memory(); }
 
-    /** Has nodes join until there are so many in all. */
-    void grow(int nodes) { fleet.grow(nodes - mortal.size()); }
+    /** Adds nodes until the cluster has this many, including the crashable ones. */
+    void grow(int nodes) { fleet.grow(nodes - crashable.size()); }
 
-    /** One of those that stay; from 0. */
+    /** Returns the name of a node that never crashes, by its zero-based index. */
     String node(int number) { return fleet.node(number); }
 
-    void crash(String node) { mortal.get(node).crash(); }
+    void crash(String node) { crashable.get(node).crash(); }
 
     void createGroup(String name, String... nodes) {
         plane.client().resource(Serialization.unmarshal(GROUP.formatted(name, String.join(", ", nodes)),
@@ -121,12 +125,12 @@ final class BenchCluster implements AutoCloseable {
         createWorkload(NAMESPACE, name, Names.GROUP_LABEL);
     }
 
-    /** Somebody has a StatefulSet without a group. */
+    /** Creates a StatefulSet that belongs to no group. */
     void createPlain(String name) {
-        createWorkload(PLAIN, name, "plain");
+        createWorkload(PLAIN_NAMESPACE, name, "plain");
     }
 
-    /** @param label of its pods, with its name as the value */
+    /** @param label the key of the pod label whose value is the workload's name */
     private void createWorkload(String namespace, String name, String label) {
         client().resource(Serialization.unmarshal(WORKLOAD.formatted(name, label), StatefulSet.class))
                 .inNamespace(namespace).create();
@@ -134,14 +138,14 @@ final class BenchCluster implements AutoCloseable {
 
     boolean plainIsReady(String name) {
         return Objects.equals(1,
-                client().apps().statefulSets().inNamespace(PLAIN).withName(name).get().getStatus().getReadyReplicas());
+                client().apps().statefulSets().inNamespace(PLAIN_NAMESPACE).withName(name).get().getStatus().getReadyReplicas());
     }
 
-    /** Deletes them all, and waits until nothing is left. */
+    /** Deletes all StatefulSets without a group, and waits until their namespace is gone. */
     void removePlain(Check check) {
-        client().namespaces().withName(PLAIN).delete();
-        check.becomes("nothing of them is left",
-                () -> client().namespaces().withName(PLAIN).get() == null ? "" : "their namespace is there");
+        client().namespaces().withName(PLAIN_NAMESPACE).delete();
+        check.becomes("The StatefulSets are deleted",
+                () -> client().namespaces().withName(PLAIN_NAMESPACE).get() == null ? "" : "their namespace still exists; ");
     }
 
     void create(String manifest) {
@@ -152,18 +156,21 @@ final class BenchCluster implements AutoCloseable {
 
     Groups groups() { return new Groups(plane.client(), NAMESPACE); }
 
-    /** A node that the operator has never heard of is missed later than others. */
+    /**
+     * Waits until every node has renewed its Lease. The operator takes longer to declare a node lost if it has never
+     * seen a heartbeat from it.
+     */
     void awaitRenewals(Check check) {
         var nodes = new Nodes(plane.client());
         var before = nodes.renewals();
-        check.becomes("all nodes have renewed their Leases",
+        check.becomes("All nodes have renewed their Leases",
                 () -> nodes.lacksRenewals(before));
     }
 
-    /** Waits until nothing is asked of the API server for a while, and tells what has been asked so far. */
+    /** Waits until the operator has sent no API request for a few seconds, and returns its request counts. */
     Requests atRest() {
         var last = new AtomicReference<>(metrics.requests());
-        Awaitility.await("the operator rests").atMost(PATIENCE).pollInterval(REST)
+        Awaitility.await("the operator is idle").atMost(TIMEOUT).pollInterval(QUIET_PERIOD)
                 .until(() -> last.getAndSet(metrics.requests()).equals(last.get()));
         return last.get();
     }
@@ -172,7 +179,7 @@ final class BenchCluster implements AutoCloseable {
     public void close() {
         operator.close();
         agent.close();
-        mortal.values().forEach(KwokNode::close);
+        crashable.values().forEach(KwokNode::close);
         fleet.close();
     }
 }

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** What one group costs while the cluster around it grows: its start, its rest, and its move off a lost node. */
+/** Counts the API requests to start one group, keep it idle, and fail it over, at growing cluster sizes. */
 final class FailoverCost {
 
-    private static final Duration REST = Duration.ofMinutes(1);
+    private static final Duration IDLE_PERIOD = Duration.ofMinutes(1);
     private static final List<Integer> SIZES = List.of(10, 30, 100, 300, 1000, 3000);
 
     private final BenchCluster cluster;
@@ -26,20 +26,20 @@ final class FailoverCost {
         this.timeline = timeline;
     }
 
-    /** The nodes that are lost: one at each size up to this one. */
+    /** Returns the names of the nodes to crash: one for each cluster size up to {@code nodes}. */
     static List<String> lost(int nodes) {
-        return sizes(nodes).stream().map(FailoverCost::lostAt).toList();
+        return sizes(nodes).stream().map(FailoverCost::nodeToCrash).toList();
     }
 
     private static List<Integer> sizes(int nodes) {
         return Stream.concat(SIZES.stream().filter(n -> n < nodes), Stream.of(nodes)).toList();
     }
 
-    private static String lostAt(int nodes) { return "lost-%04d".formatted(nodes); }
+    private static String nodeToCrash(int nodes) { return "lost-%04d".formatted(nodes); }
 
     List<String> rows(int nodes) {
         var rows = new ArrayList<>(List.of(
-                "| nodes | requests to start a group | at rest, a minute | to move it off a lost node | writes of these | events | ready after the last heartbeat |",
+                "| nodes in the cluster | requests to start the group | requests in one idle minute | requests for the failover | of these, writes | events | ready after the last heartbeat |",
                 "|---|---|---|---|---|---|---|"));
         cluster.grow(SIZES.getFirst());
         var plain = new PlainWorkloads(cluster, check, lost(nodes).getFirst());
@@ -53,28 +53,28 @@ final class FailoverCost {
     }
 
     private String row(int nodes, PlainWorkloads plain) {
-        var home = lostAt(nodes);
+        var firstOwner = nodeToCrash(nodes);
         var group = "g" + nodes;
-        timeline.does("have nodes join until there are " + nodes);
+        timeline.does("Add nodes until the cluster has " + nodes);
         cluster.grow(nodes);
         var before = cluster.atRest();
-        timeline.does("create group " + group);
-        cluster.createGroup(group, home, cluster.node(0), cluster.node(1));
-        becomesActive(group, home);
+        timeline.does("Create group " + group);
+        cluster.createGroup(group, firstOwner, cluster.node(0), cluster.node(1));
+        awaitActive(group, firstOwner);
         var started = cluster.atRest();
-        LockSupport.parkNanos(REST.toNanos());
-        var rested = cluster.metrics().requests();
-        timeline.does("kill the process of " + home);
-        cluster.crash(home);
-        plain.crashed(home);
-        becomesActive(group, cluster.node(0));
-        var moved = cluster.atRest().since(rested);
+        LockSupport.parkNanos(IDLE_PERIOD.toNanos());
+        var afterIdle = cluster.metrics().requests();
+        timeline.does("Kill the process of " + firstOwner);
+        cluster.crash(firstOwner);
+        plain.crashed(firstOwner);
+        awaitActive(group, cluster.node(0));
+        var failover = cluster.atRest().since(afterIdle);
         return "| %d | %d | %d | %d | %d | %d | %s |".formatted(nodes, started.since(before).all(),
-                rested.since(started).all(), moved.all(), moved.writes(), moved.events(),
+                afterIdle.since(started).all(), failover.all(), failover.writes(), failover.events(),
                 cluster.groups().lastMove(group).total());
     }
 
-    private void becomesActive(String group, String node) {
+    private void awaitActive(String group, String node) {
         check.becomes(group + " is active on " + node,
                 () -> differs("active node", cluster.groups().activeNode(group), node)
                         + differs("Ready", cluster.groups().status(group, "Ready"), "True"));

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 
-/** Many groups lose their node at once. */
+/** Measures the failover of many groups that lose the same node. */
 final class LossCost {
 
     static final String LOST = "lost";
@@ -28,42 +28,42 @@ final class LossCost {
     }
 
     List<String> rows(int nodes, int groups) {
-        timeline.does("have %d nodes join, and create %d groups on one of them".formatted(nodes, groups));
+        timeline.does("Add %d nodes, and create %d groups on one of them".formatted(nodes, groups));
         cluster.grow(nodes);
         var others = nodes - 1;
         Parallel.each(0, groups, i -> cluster.createGroup("g%04d".formatted(i), LOST,
                 cluster.node(2 * i % others), cluster.node((2 * i + 1) % others)));
-        becomeActive("all are active on it", groups, true);
+        awaitAllActive("All groups are active on that node", groups, true);
         cluster.awaitRenewals(check);
         var before = cluster.atRest();
-        timeline.does("kill the process of that node");
+        timeline.does("Kill the process of that node");
         cluster.crash(LOST);
-        becomeActive("all are active elsewhere", groups, false);
+        awaitAllActive("All groups are active on other nodes", groups, false);
         var requests = cluster.atRest().since(before);
-        var proven = cluster.client().resources(NodeFence.class).list().getItems().stream()
+        var fencedAt = cluster.client().resources(NodeFence.class).list().getItems().stream()
                 .flatMap(f -> f.getStatus().attempts().stream()).map(FenceAttempt::completionTime)
                 .filter(Objects::nonNull)
                 .map(Instant::parse).min(Instant::compareTo).orElseThrow();
-        var times = cluster.groups().all().stream().map(LossCost::ready).sorted()
-                .map(ready -> Duration.between(proven, ready).toSeconds()).toList();
-        return List.of("%d groups on %d nodes lose the one that they run on.".formatted(groups, nodes),
-                "From the proof that it is off until half of them are ready elsewhere: %d s; until all are: %d s."
+        var times = cluster.groups().all().stream().map(LossCost::readySince).sorted()
+                .map(ready -> Duration.between(fencedAt, ready).toSeconds()).toList();
+        return List.of("%d groups lost their active node in a cluster of %d nodes.".formatted(groups, nodes),
+                "After the fence completed, half of the groups were ready within %d s, and all within %d s."
                         .formatted(times.get(groups / 2), times.getLast()),
-                "One of them: " + cluster.groups().phases("g0000") + ".",
-                "Requests for each group: %d, of which %d writes and %d events. The operator: %s.".formatted(
+                "For one of the groups, " + cluster.groups().phases("g0000") + ".",
+                "Each group took %d requests, including %d writes and %d events. Operator memory: %s.".formatted(
                         requests.all() / groups, requests.writes() / groups, requests.events() / groups,
                         cluster.memory()));
     }
 
-    private void becomeActive(String statement, int groups, boolean there) {
-        check.becomes(statement, () -> {
+    private void awaitAllActive(String description, int groups, boolean onLostNode) {
+        check.becomes(description, () -> {
             var active = cluster.groups().all().stream().filter(Table::ready)
-                    .filter(g -> LOST.equals(g.getStatus().activeNode()) == there).count();
-            return active == groups ? "" : active + " are; ";
+                    .filter(g -> LOST.equals(g.getStatus().activeNode()) == onLostNode).count();
+            return active == groups ? "" : active + " groups are active; ";
         });
     }
 
-    private static Instant ready(ResourceGroup group) {
+    private static Instant readySince(ResourceGroup group) {
         return Instant.parse(Table.summary(group.getStatus()).getLastTransitionTime());
     }
 }

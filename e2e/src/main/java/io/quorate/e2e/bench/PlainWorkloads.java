@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** For comparison: what Kubernetes alone makes of a Deployment and of a StatefulSet whose node is lost. */
+/** The baseline: measures how Kubernetes without Quorate handles a Deployment and a StatefulSet whose node is lost. */
 final class PlainWorkloads {
 
     private static final List<String> KINDS = List.of("Deployment", "StatefulSet");
@@ -36,52 +36,52 @@ final class PlainWorkloads {
 
     private final BenchCluster cluster;
     private final Check check;
-    private final String home;
+    private final String initialNode;
     private Instant crashed;
 
-    PlainWorkloads(BenchCluster cluster, Check check, String home) {
+    PlainWorkloads(BenchCluster cluster, Check check, String initialNode) {
         this.cluster = cluster;
         this.check = check;
-        this.home = home;
+        this.initialNode = initialNode;
     }
 
     void begin() {
-        KINDS.forEach(kind -> cluster.create(WORKLOAD.formatted(kind, home)));
-        check.becomes("a plain Deployment and a plain StatefulSet run on " + home,
-                () -> KINDS.stream().map(k -> differs(k, nodes(k), List.of(home))).reduce("", String::concat));
+        KINDS.forEach(kind -> cluster.create(WORKLOAD.formatted(kind, initialNode)));
+        check.becomes("A Deployment and a StatefulSet without Quorate run on " + initialNode,
+                () -> KINDS.stream().map(k -> differs(k, nodes(k), List.of(initialNode))).reduce("", String::concat));
     }
 
-    /** A node is lost now, be it theirs or not. */
+    /** Records the time of a crash if the node is the one that runs these workloads. */
     void crashed(String node) {
-        if (node.equals(home)) {
+        if (node.equals(initialNode)) {
             crashed = Instant.now();
         }
     }
 
-    /** Waits until the Deployment runs elsewhere, and tells how both stand then. */
+    /** Waits until the Deployment runs on another node, and returns one result line for each workload. */
     List<String> rows() {
-        check.becomes("the plain Deployment runs elsewhere",
-                () -> elsewhere("Deployment").isPresent() ? "" : "no pod; ");
-        return KINDS.stream().map(kind -> "A plain %s whose node is lost: %s.".formatted(kind, elsewhere(kind)
-                .map(since -> "a second pod runs elsewhere after " + Duration.between(crashed, since).toSeconds()
-                        + " s, and nobody knows whether the first has stopped")
-                .orElse("nothing runs elsewhere after " + Duration.between(crashed, Instant.now()).toSeconds() + " s")))
+        check.becomes("The Deployment without Quorate runs on another node",
+                () -> replacementStart("Deployment").isPresent() ? "" : "no pod; ");
+        return KINDS.stream().map(kind -> "%s without Quorate, after the loss of its node: %s.".formatted(kind, replacementStart(kind)
+                .map(since -> "a second pod ran on another node after " + Duration.between(crashed, since).toSeconds()
+                        + " s, without proof that the first had stopped")
+                .orElse("no replacement pod was running after " + Duration.between(crashed, Instant.now()).toSeconds() + " s")))
                 .toList();
     }
 
-    private List<Pod> running(String kind) {
+    private List<Pod> runningPods(String kind) {
         return cluster.client().pods().inNamespace(BenchCluster.NAMESPACE).withLabel("plain", kind).list().getItems()
                 .stream()
                 .filter(KwokNode::runs).toList();
     }
 
     private List<String> nodes(String kind) {
-        return running(kind).stream().map(p -> p.getSpec().getNodeName()).toList();
+        return runningPods(kind).stream().map(p -> p.getSpec().getNodeName()).toList();
     }
 
-    /** Since when a pod of it runs on another node. */
-    private Optional<Instant> elsewhere(String kind) {
-        return running(kind).stream().filter(p -> !p.getSpec().getNodeName().equals(home))
+    /** Returns when a pod of the workload started on another node, if one has. */
+    private Optional<Instant> replacementStart(String kind) {
+        return runningPods(kind).stream().filter(p -> !p.getSpec().getNodeName().equals(initialNode))
                 .flatMap(p -> p.getStatus().getContainerStatuses().stream()).map(c -> c.getState().getRunning())
                 .filter(Objects::nonNull).map(ContainerStateRunning::getStartedAt).map(Instant::parse).findFirst();
     }

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/** Many groups are created at once; then they rest, and then the operator starts anew. */
+/** Measures the creation of many groups at once, their idle cost, and a restart of the operator. */
 final class ScaleCost {
 
-    /** What is looked at by the clock, is so once in this time. */
-    private static final Duration REST = Duration.ofMinutes(5);
-    /** By then it has told of all that it has done. */
-    private static final Duration TOLD = Duration.ofSeconds(20);
+    /** One period of the operator's periodic reconciliation. */
+    private static final Duration IDLE_PERIOD = Duration.ofMinutes(5);
+    /** The time that the operator gets to write its remaining status updates and events. */
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(20);
 
     private final BenchCluster cluster;
     private final Check check;
@@ -28,59 +28,59 @@ final class ScaleCost {
     }
 
     List<String> rows(int nodes, int groups) {
-        timeline.does("have " + nodes + " nodes join");
+        timeline.does("Add " + nodes + " nodes");
         cluster.grow(nodes);
         var plain = plain(groups);
         var before = cluster.atRest();
-        timeline.does("create " + groups + " groups");
+        timeline.does("Create " + groups + " groups");
         var created = Instant.now();
         Parallel.each(0, groups, i -> cluster.createGroup(name(i),
                 cluster.node(i % nodes), cluster.node((i + 1) % nodes), cluster.node((i + 2) % nodes)));
         var applied = since(created);
-        check.becomes("all are active", () -> missing(cluster.metrics().ready(), groups));
+        check.becomes("All groups are active", () -> missing(cluster.metrics().ready(), groups));
         var active = since(created);
-        LockSupport.parkNanos(TOLD.toNanos());
-        // Of many groups there is always one that is looked at by the clock: this never ends.
+        LockSupport.parkNanos(SETTLE_TIME.toNanos());
+        // With this many groups, some periodic reconciliation is always due, so the requests never stop.
         var started = cluster.metrics().requests();
-        var busy = cluster.memory();
-        timeline.does("nothing for " + REST.toMinutes() + " minutes");
-        LockSupport.parkNanos(REST.toNanos());
-        var rested = cluster.metrics().requests().since(started);
-        timeline.does("kill the operator, and start another");
+        var memory = cluster.memory();
+        timeline.does("Leave the groups idle for " + IDLE_PERIOD.toMinutes() + " minutes");
+        LockSupport.parkNanos(IDLE_PERIOD.toNanos());
+        var idle = cluster.metrics().requests().since(started);
+        timeline.does("Kill and restart the operator");
         cluster.killOperator();
-        var again = Instant.now();
+        var restartedAt = Instant.now();
         cluster.startOperator();
-        check.becomes("it has looked at all groups", () -> missing(cluster.metrics().plans(), groups));
-        return List.of("Kubernetes itself runs %d StatefulSets after %d s.".formatted(groups, plain),
-                "%d nodes, %d groups of three, created within %d s.".formatted(nodes, groups, applied),
-                "All are active after %d s, with %d requests for each. The operator: %s.".formatted(active,
-                        started.since(before).all() / groups, busy),
-                "At rest it sends %.1f requests a second.".formatted((double) rested.all() / REST.toSeconds()),
-                "After a restart it has looked at all of them within %d s, and has %s.".formatted(since(again),
+        check.becomes("The operator has reconciled all groups", () -> missing(cluster.metrics().plans(), groups));
+        return List.of("Without Quorate, %d StatefulSets were ready after %d s.".formatted(groups, plain),
+                "On %d nodes, %d groups with three owners each were created within %d s.".formatted(nodes, groups, applied),
+                "All groups were active after %d s, with %d requests each. Operator memory: %s.".formatted(active,
+                        started.since(before).all() / groups, memory),
+                "While idle, the operator sent %.1f requests a second.".formatted((double) idle.all() / IDLE_PERIOD.toSeconds()),
+                "After a restart, it reconciled all groups within %d s. Operator memory: %s.".formatted(since(restartedAt),
                         cluster.memory()));
     }
 
-    /** How long scheduler, controllers and kubelets take, without Quorate. */
+    /** Returns the seconds that Kubernetes takes to run this many StatefulSets without Quorate. */
     private long plain(int number) {
-        timeline.does("create " + number + " StatefulSets without groups");
+        timeline.does("Create " + number + " StatefulSets without groups");
         var created = Instant.now();
         Parallel.each(0, number, i -> cluster.createPlain(name(i)));
         var next = new AtomicInteger();
-        check.becomes("all are ready", () -> {
+        check.becomes("All StatefulSets are ready", () -> {
             while (next.get() < number && cluster.plainIsReady(name(next.get()))) {
                 next.incrementAndGet();
             }
             return missing(next.get(), number);
         });
-        var took = since(created);
-        timeline.does("delete them");
+        var seconds = since(created);
+        timeline.does("Delete the StatefulSets");
         cluster.removePlain(check);
-        return took;
+        return seconds;
     }
 
     private static String name(int number) { return "g%05d".formatted(number); }
 
-    private static long since(Instant begun) { return Duration.between(begun, Instant.now()).toSeconds(); }
+    private static long since(Instant start) { return Duration.between(start, Instant.now()).toSeconds(); }
 
-    private static String missing(long found, int wanted) { return found >= wanted ? "" : found + " so far; "; }
+    private static String missing(long found, int expected) { return found >= expected ? "" : found + " so far; "; }
 }

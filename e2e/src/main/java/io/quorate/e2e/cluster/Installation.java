@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The chart, installed for operators that run beside the API server and not in the cluster. */
+/** Installs the chart for an operator that runs as a local process, outside the cluster. */
 public final class Installation {
 
     private Installation() {}
@@ -18,7 +18,10 @@ public final class Installation {
                 .toArray(String[]::new));
     }
 
-    /** Where API servers expect the operator's webhook; empty where a policy puts on the gate. */
+    /**
+     * Returns the port on which the API server calls the operator's webhook, or empty if an admission policy adds the
+     * scheduling gate.
+     */
     public static Optional<Integer> webhookPort(ControlPlane plane) {
         return Optional.ofNullable(plane.client().admissionRegistration().v1().mutatingWebhookConfigurations()
                 .withName("quorate-gate").get())

@@ -13,7 +13,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What an operator tells Prometheus, read as Prometheus does. */
+/** Scrapes an operator's Prometheus metrics endpoint. */
 public final class OperatorMetrics {
 
     private static final Pattern SAMPLE = Pattern.compile("^(\\w+)(?:\\{(.*)})? (\\S+)$", Pattern.MULTILINE);
@@ -21,16 +21,16 @@ public final class OperatorMetrics {
     private final HttpClient client = HttpClient.newHttpClient();
     private final URI address;
 
-    /** @param port on loopback */
+    /** @param port the operator's HTTP port on the loopback address */
     public OperatorMetrics(int port) {
         address = URI.create("http://127.0.0.1:" + port + "/metrics");
     }
 
     /**
-     * Requests to the API server, but for Leases: whether it answers is asked every two seconds, however many nodes and
-     * groups there are.
+     * Counts of API requests. Lease requests are excluded, because the operator probes the API server with one every
+     * two seconds, whatever the number of nodes and groups.
      *
-     * @param writes of all but events
+     * @param writes all writes except events
      */
     public record Requests(long reads, long writes, long events) {
 
@@ -50,10 +50,10 @@ public final class OperatorMetrics {
         return new Requests(reads, all - reads - events, events);
     }
 
-    /** Groups whose Ready is True. */
+    /** Returns the number of groups whose Ready condition is True. */
     public long ready() { return sum(samples(), "quorate_groups", "ready=\"True\""); }
 
-    /** How often it has decided about a group since its start. */
+    /** Returns the number of group plans that the operator has computed since it started. */
     public long plans() {
         return sum(samples(), "quorate_plan_seconds_count");
     }
@@ -66,11 +66,11 @@ public final class OperatorMetrics {
 
     private List<MatchResult> samples() {
         try {
-            var answer = client.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString());
-            return SAMPLE.matcher(answer.body()).results().toList();
+            var response = client.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString());
+            return SAMPLE.matcher(response.body()).results().toList();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new UncheckedIOException(new InterruptedIOException("interrupted while asking " + address));
+            throw new UncheckedIOException(new InterruptedIOException("interrupted while scraping " + address));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -9,10 +9,13 @@ import java.util.Map;
 import java.util.UUID;
 import org.awaitility.Awaitility;
 
-/** Many nodes that one KWOK process plays: cheap, and none is lost without the others. One to be lost is a {@link KwokNode}. */
+/**
+ * Many nodes that one KWOK process simulates. They are cheap, but cannot fail individually: use a {@link KwokNode} for
+ * that.
+ */
 public final class KwokFleet implements AutoCloseable {
 
-    private static final Duration READY = Duration.ofMinutes(5);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
     private static final String LABEL = "kwok.quorate.io/fleet";
 
     private final ControlPlane plane;
@@ -20,7 +23,7 @@ public final class KwokFleet implements AutoCloseable {
     private final ChildProcess process;
     private int size;
 
-    /** @param name begins the names of its nodes */
+    /** @param name the prefix of the node names */
     public KwokFleet(ControlPlane plane, String name) {
         this.plane = plane;
         this.name = name;
@@ -32,16 +35,16 @@ public final class KwokFleet implements AutoCloseable {
                 Map.of("HOME", plane.dir().toString()), plane.log("fleet-" + name));
     }
 
-    /** @param number from 0 */
+    /** Returns the name of the node with this zero-based index. */
     public String node(int number) { return "%s-%04d".formatted(name, number); }
 
-    /** Has nodes join until there are so many, and waits until all take pods. */
+    /** Adds nodes until there are this many, and waits until all are schedulable. */
     public void grow(int nodes) {
         Parallel.each(size, nodes,
                 i -> new Registration(node(i), Map.of(LABEL, name, "kubernetes.io/hostname", node(i)),
                         UUID.randomUUID().toString(), UUID.randomUUID().toString()).make(plane.kubelets()));
         size = Math.max(size, nodes);
-        Awaitility.await(size + " nodes are Ready").atMost(READY).pollInterval(Duration.ofSeconds(2)).ignoreExceptions()
+        Awaitility.await(size + " nodes are Ready").atMost(READY_TIMEOUT).pollInterval(Duration.ofSeconds(2)).ignoreExceptions()
                 .until(() -> plane.client().nodes().withLabel(LABEL, name).list().getItems().stream()
                         .filter(KwokNode::takesPods).count() == size);
     }

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a kubelet tells of its machine as that boots: it makes the Node object where there is none, and is not Ready yet. */
+/**
+ * Registers a node as a booting kubelet does: creates the Node if it is missing, and reports its identity with Ready
+ * set to False.
+ */
 record Registration(String node, Map<String, String> labels, String bootId, String systemUuid) {
 
     private static final PatchContext STRATEGIC = PatchContext.of(PatchType.STRATEGIC_MERGE);

@@ -5,18 +5,18 @@ import java.util.concurrent.Executors;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
-/** Does the same for many, eight at once: most of the time each waits for the API server. */
+/** Runs an action for a range of indexes on eight threads. The actions mostly wait for the API server. */
 public final class Parallel {
 
-    private static final int AT_ONCE = 8;
+    private static final int THREADS = 8;
 
     private Parallel() {}
 
-    /** @throws java.util.concurrent.CompletionException when one fails */
-    public static void each(int from, int to, IntConsumer doing) {
-        try (var hands = Executors.newFixedThreadPool(AT_ONCE)) {
+    /** @throws java.util.concurrent.CompletionException if an action fails */
+    public static void each(int from, int to, IntConsumer action) {
+        try (var executor = Executors.newFixedThreadPool(THREADS)) {
             CompletableFuture.allOf(IntStream.range(from, to)
-                    .mapToObj(i -> CompletableFuture.runAsync(() -> doing.accept(i), hands))
+                    .mapToObj(i -> CompletableFuture.runAsync(() -> action.accept(i), executor))
                     .toArray(CompletableFuture[]::new)).join();
         }
     }

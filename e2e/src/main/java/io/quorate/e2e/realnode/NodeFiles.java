@@ -11,17 +11,16 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.UUID;
 
 /**
- * What a node's programs read when they start. It is written once, and outlasts the node's boots.
+ * The configuration files of a node's kubelet, containerd and CNI. They are written once and survive reboots.
  *
- * @param pods
- *            the network of the node's pods
+ * @param podCidr the address range of the node's pods
  */
-record NodeFiles(Path dir, NodePrograms programs, String pods) {
+record NodeFiles(Path dir, NodePrograms programs, String podCidr) {
     static final String SOCKET = "/run/containerd/containerd.sock";
 
     Path image() { return dir.resolve("image.tar"); }
 
-    /** Whether the node is new. */
+    /** Writes the files unless they exist, and returns whether it wrote them. */
     boolean write() {
         try {
             if (Files.exists(image())) {
@@ -45,7 +44,7 @@ record NodeFiles(Path dir, NodePrograms programs, String pods) {
         Files.writeString(dir.resolve(name), template(name).replace("$DIR", dir.toString()).replace("$SOCKET", SOCKET)
                 .replace("$RUNC", programs.runc().toString()).replace("$IMAGE", RealNode.IMAGE)
                 .replace("$NODE", programs.node().toString())
-                .replace("$PLUGINS", programs.network().toString()).replace("$PODS", pods));
+                .replace("$PLUGINS", programs.network().toString()).replace("$PODS", podCidr));
     }
 
     static String template(String name) throws IOException {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The operator's image as the {@code Dockerfile} describes it, from what this build has packaged and this machine's C library. */
+/** Assembles the image that the {@code Dockerfile} describes, from this build's package and the host's C library. */
 public final class OperatorImage {
 
     public static final String REPOSITORY = "quorate.test/quorate";
@@ -23,7 +23,7 @@ public final class OperatorImage {
 
     private OperatorImage() {}
 
-    /** Writes it into the folder, as a tar that containerd takes. */
+    /** Writes the image to the directory as a tar archive that containerd can import, and returns its path. */
     public static Path make(NodePrograms programs, Path dir) {
         var root = dir.resolve("root");
         var image = dir.resolve("image.tar");
@@ -31,7 +31,7 @@ public final class OperatorImage {
         try {
             Files.createDirectories(root);
             run("cp", "-a", FILES.toString(), root.resolve("quorate").toString());
-            for (var library : needed(runtime.resolve("bin/java"), runtime.resolve("lib/server/libjvm.so"))) {
+            for (var library : sharedLibraries(runtime.resolve("bin/java"), runtime.resolve("lib/server/libjvm.so"))) {
                 run("cp", "-L", "--parents", library, root.toString());
             }
             run(programs.node().toString(), "image-of", REPOSITORY + ":" + TAG, image.toString(), root.toString(),
@@ -42,7 +42,7 @@ public final class OperatorImage {
         }
     }
 
-    /** What the Dockerfile says there. */
+    /** Returns the argument of the first Dockerfile instruction with this name. */
     public static String said(String instruction) throws IOException {
         return Files.readAllLines(CHECKOUT.resolve("Dockerfile")).stream()
                 .filter(line -> line.startsWith(instruction + " "))
@@ -50,8 +50,8 @@ public final class OperatorImage {
                 .findFirst().orElseThrow();
     }
 
-    /** Libraries of this machine. */
-    private static List<String> needed(Path... programs) {
+    /** Returns the host's shared libraries that the programs link to. */
+    private static List<String> sharedLibraries(Path... programs) {
         return Stream.of(programs).flatMap(p -> run("ldd", p.toString()).lines())
                 .map(line -> line.replaceFirst("^.*=>", "").strip().replaceFirst(" .*$", ""))
                 .filter(file -> file.startsWith("/lib") || file.startsWith("/usr/lib")).distinct().toList();

@@ -17,25 +17,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a virtual machine begins with.
+ * The boot files of a QEMU virtual machine.
  *
- * @param first
- *            the files that it has before those of this machine
+ * @param initrd the initial RAM disk, which the guest uses until it has mounted the host's file system
  */
-public record VirtualMachine(Path kernel, Path first) {
+public record VirtualMachine(Path kernel, Path initrd) {
     private static final String QEMU = "qemu-system-x86_64";
 
-    /** Of a hundredth of a second, in microseconds: its clock runs 1 % slow. */
-    private static final int TICK = 9900;
+    /** The length of the kernel's 10 ms tick, in microseconds. It makes the guest's clock run 1 % slow. */
+    private static final int TICK_MICROS = 9900;
 
-    /** So much its clock is wrong. */
-    private static final Duration AHEAD = Duration.ofHours(1);
+    /** How far the guest's clock is ahead of the host's. */
+    private static final Duration CLOCK_OFFSET = Duration.ofHours(1);
 
     /**
-     * Fetches Debian's kernel into the cache where it is missing.
+     * Downloads Debian's kernel into the cache, unless it is there already.
      *
-     * @throws Unmet
-     *             when this machine has no qemu, or no Debian packages
+     * @throws Unmet if QEMU is not installed or the Debian packages are unavailable
      */
     public static VirtualMachine ready() {
         if (NodePrograms.onPath(QEMU).isEmpty()) {
@@ -44,9 +42,9 @@ public record VirtualMachine(Path kernel, Path first) {
         var source = Binaries.source().resolveSibling("realnodes").resolve("machine");
         var dir = Binaries.cache().resolve("machine");
         try {
-            // The last that is put there.
-            var made = dir.resolve("make.sh");
-            if (!Files.exists(made) || Files.mismatch(made, source.resolve("make.sh")) >= 0) {
+            // The script copies itself here as its last step, which marks the cache entry as complete.
+            var marker = dir.resolve("make.sh");
+            if (!Files.exists(marker) || Files.mismatch(marker, source.resolve("make.sh")) >= 0) {
                 Files.createDirectories(dir);
                 Command.run(List.of("/bin/sh", source.resolve("make.sh").toString(), dir.toString()), Map.of());
             }
@@ -59,32 +57,28 @@ public record VirtualMachine(Path kernel, Path first) {
     }
 
     /**
-     * How it is started. Emulated, strings that are copied by one instruction are copied byte by byte: so it has none.
+     * Returns the QEMU command line. It disables the CPU's fast string instructions, which QEMU emulates byte by byte.
      *
-     * @param folder
-     *            that it shares with this machine, whose other files it can only read
-     * @param begin
-     *            the script that it runs
-     * @param log
-     *            the folder for what its kernel says
-     * @param monitor
-     *            a socket for commands
+     * @param sharedDir the host directory that the guest can write; the rest of the host is read-only
+     * @param startScript the script that the guest runs after it has booted
+     * @param log the directory for the guest's console log
+     * @param monitor the socket of the QEMU monitor
      */
-    List<String> command(Path folder, Path begin, Path disk, Path log, Path monitor, String link, String address) {
+    List<String> command(Path sharedDir, Path startScript, Path disk, Path log, Path monitor, String tapDevice, String macAddress) {
         return List.of(QEMU, "-accel", "tcg,thread=multi", "-cpu", "max,-erms,-fsrm", "-smp", "2", "-m", "2560",
                 "-display", "none", "-no-reboot", "-serial", "file:" + log.resolve("console.log"), "-monitor",
                 "unix:" + monitor + ",server=on,wait=off", "-rtc",
-                "base=" + LocalDateTime.now(ZoneOffset.UTC).plus(AHEAD).truncatedTo(ChronoUnit.SECONDS), "-kernel",
-                kernel.toString(), "-initrd", first.toString(),
+                "base=" + LocalDateTime.now(ZoneOffset.UTC).plus(CLOCK_OFFSET).truncatedTo(ChronoUnit.SECONDS), "-kernel",
+                kernel.toString(), "-initrd", initrd.toString(),
                 "-append",
                 "console=ttyS0 quiet panic=-1 mitigations=off clearcpuid=112 transparent_hugepage=never tick="
-                        + TICK + " folder=" + folder + " begin=" + begin,
+                        + TICK_MICROS + " folder=" + sharedDir + " begin=" + startScript,
                 "-fsdev", "local,id=host,path=/,security_model=none,readonly=on,multidevs=remap",
                 "-device", "virtio-9p-pci,fsdev=host,mount_tag=host",
-                "-fsdev", "local,id=folder,path=" + folder + ",security_model=passthrough,multidevs=remap",
+                "-fsdev", "local,id=folder,path=" + sharedDir + ",security_model=passthrough,multidevs=remap",
                 "-device", "virtio-9p-pci,fsdev=folder,mount_tag=folder",
                 "-drive", "file=" + disk + ",format=raw,if=virtio,cache=unsafe",
-                "-netdev", "tap,id=net,ifname=" + link + ",script=no,downscript=no",
-                "-device", "virtio-net-pci,netdev=net,mac=" + address);
+                "-netdev", "tap,id=net,ifname=" + tapDevice + ",script=no,downscript=no",
+                "-device", "virtio-net-pci,netdev=net,mac=" + macAddress);
     }
 }

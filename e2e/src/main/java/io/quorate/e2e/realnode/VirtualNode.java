@@ -23,12 +23,12 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /**
- * A node that is a virtual machine: it has a kernel and a clock of its own, and its control groups are of version 2. It is
- * emulated, and some ten times slower than a {@link RealNode}.
+ * A node that runs in a virtual machine, with its own kernel and clock, and with cgroup v2. It is emulated, and about
+ * ten times slower than a {@link RealNode}.
  */
 public final class VirtualNode implements AutoCloseable {
 
-    private static final Duration READY = Duration.ofMinutes(5);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
 
     private final ControlPlane plane;
     private final NodeNetwork network;
@@ -39,10 +39,9 @@ public final class VirtualNode implements AutoCloseable {
     private ChildProcess process;
 
     /**
-     * It is off.
+     * Creates a node that is powered off.
      *
-     * @param number
-     *            1 to 9
+     * @param number the node's number, from 1 to 9
      */
     public VirtualNode(ControlPlane plane, NodeNetwork network, NodePrograms programs, VirtualMachine machine,
             int number) {
@@ -56,25 +55,25 @@ public final class VirtualNode implements AutoCloseable {
 
     public String name() { return "n" + number; }
 
-    /** Switches it on. It is not ready yet. */
+    /** Powers the machine on, without waiting until the node is Ready. */
     public void boot(Path... images) {
         var disk = files.dir().resolve("disk.img");
-        var begin = files.dir().resolve("begin.sh");
+        var startScript = files.dir().resolve("begin.sh");
         if (files.write()) {
-            fill(disk, Stream.concat(Stream.of(files.image()), Stream.of(images)).toList());
-            write(begin);
+            createDisk(disk, Stream.concat(Stream.of(files.image()), Stream.of(images)).toList());
+            writeStartScript(startScript);
         }
         var link = network.link(number);
         NodeNetwork.ip("tuntap", "add", "dev", link, "mode", "tap");
         NodeNetwork.ip("link", "set", link, "master", network.bridge(), "up");
         NodeNetwork.ip("route", "replace", network.pods(number), "via", network.address(number));
-        process = ChildProcess.start("machine-" + name(), machine.command(plane.dir(), begin, disk,
+        process = ChildProcess.start("machine-" + name(), machine.command(plane.dir(), startScript, disk,
                 files.dir().resolve("log"), monitor(), link, "02:51:52:54:00:0" + number), Map.of(),
                 plane.log("machine-" + name()));
     }
 
     public void awaitReady() {
-        Awaitility.await("virtual machine " + name() + " is Ready").atMost(READY).pollInterval(Duration.ofSeconds(1))
+        Awaitility.await("virtual machine " + name() + " is Ready").atMost(READY_TIMEOUT).pollInterval(Duration.ofSeconds(1))
                 .ignoreExceptions().until(() -> {
                     process.mustBeAlive();
                     return plane.client().nodes().withName(name()).get().getStatus().getConditions().stream()
@@ -86,12 +85,12 @@ public final class VirtualNode implements AutoCloseable {
 
     public void linkUp() { NodeNetwork.ip("link", "set", network.link(number), "up"); }
 
-    /** All of it stands still, and its clock too. */
-    public void pause() { tell("stop"); }
+    /** Pauses the whole machine, including its clock. */
+    public void pause() { sendToMonitor("stop"); }
 
-    public void resume() { tell("cont"); }
+    public void resume() { sendToMonitor("cont"); }
 
-    private void tell(String command) {
+    private void sendToMonitor(String command) {
         try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(monitor()))) {
             channel.write(ByteBuffer.wrap((command + "\n").getBytes(StandardCharsets.UTF_8)));
             channel.shutdownOutput();
@@ -103,23 +102,23 @@ public final class VirtualNode implements AutoCloseable {
 
     private Path monitor() { return files.dir().resolve("monitor.sock"); }
 
-    /** Whether its kernel still has processes, or room for them, of a pod. */
-    public boolean keeps(String pod) {
+    /** Returns whether the guest still has a cgroup for the pod with this UID. */
+    public boolean keeps(String podUid) {
         try {
-            return Files.readString(files.dir().resolve("log/pods")).contains(pod);
+            return Files.readString(files.dir().resolve("log/pods")).contains(podUid);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Makes its disk, with the images: here they are unpacked quickly. */
-    private void fill(Path disk, List<Path> images) {
+    /** Creates the machine's disk with the images already unpacked, which is much faster on the host. */
+    private void createDisk(Path disk, List<Path> images) {
         var content = files.dir().resolve("disk");
         var socket = files.dir().resolve("images.sock");
-        var settings = files.dir().resolve("images.toml");
+        var config = files.dir().resolve("images.toml");
         try {
             Files.createDirectories(content.resolve("log"));
-            Files.writeString(settings, """
+            Files.writeString(config, """
                     version = 3
                     root = "%s/lib/containerd"
                     state = "%s/images"
@@ -131,9 +130,9 @@ public final class VirtualNode implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         var containerd = ChildProcess.start("images",
-                List.of(programs.containerd().toString(), "-c", settings.toString()), Map.of(), plane.log("images"));
+                List.of(programs.containerd().toString(), "-c", config.toString()), Map.of(), plane.log("images"));
         try {
-            Awaitility.await("containerd answers").until(() -> Files.exists(socket));
+            Awaitility.await("containerd has created its socket").until(() -> Files.exists(socket));
             images.forEach(image -> run(programs.containerd().resolveSibling("ctr").toString(), "-a", socket.toString(),
                     "-n", "k8s.io", "images", "import", "--local", "--snapshotter", "native", image.toString()));
         } finally {
@@ -145,16 +144,16 @@ public final class VirtualNode implements AutoCloseable {
 
     private static void run(String... command) { Command.run(List.of(command), Map.of()); }
 
-    /** The script that makes a node of the machine knows these by name. */
-    private void write(Path begin) {
+    /** Writes the guest's start script, preceded by the variables that it needs. */
+    private void writeStartScript(Path startScript) {
         var routes = IntStream.rangeClosed(1, NodeNetwork.MOST).filter(other -> other != number)
                 .mapToObj(other -> network.pods(other) + "," + network.address(other)).collect(Collectors.joining(" "));
-        var known = Map.of("DIR", files.dir(), "NAME", name(), "ADDRESS", network.address(number), "GATEWAY",
+        var variables = Map.of("DIR", files.dir(), "NAME", name(), "ADDRESS", network.address(number), "GATEWAY",
                 network.address(), "ROUTES", routes, "SOCKET", NodeFiles.SOCKET, "CONTAINERD",
                 programs.containerd().getParent(), "KUBELET", programs.kubelet(), "KUBECONFIG",
                 plane.kubeconfig("system:node:" + name()));
         try {
-            Files.writeString(begin, known.entrySet().stream().map(e -> e.getKey() + "='" + e.getValue() + "'\n")
+            Files.writeString(startScript, variables.entrySet().stream().map(e -> e.getKey() + "='" + e.getValue() + "'\n")
                     .collect(Collectors.joining()) + NodeFiles.template("begin.sh"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

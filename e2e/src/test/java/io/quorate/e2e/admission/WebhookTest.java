@@ -29,14 +29,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What puts on the gate where the API server has no policy for that; here both can be held against each other. */
+/**
+ * Tests the webhook that adds the scheduling gate on clusters without MutatingAdmissionPolicy. The test cluster
+ * supports both mechanisms, so their results can be compared.
+ */
 @OnOwnCluster
 class WebhookTest {
 
-    private static final String ATTACHED = """
+    private static final String VOLUME_ATTACHMENT = """
             apiVersion: storage.k8s.io/v1
             kind: VolumeAttachment
-            metadata: {name: of-a-halted-pod}
+            metadata: {name: of-a-self-fenced-pod}
             spec: {attacher: example.com, nodeName: n1, source: {persistentVolumeName: data}}
             """;
 
@@ -53,64 +56,67 @@ class WebhookTest {
             .toList();
 
     @Test
-    void it_does_what_the_policy_does_and_no_pod_slips_through_when_one_replaces_the_other(ControlPlane plane) {
-        assumeThat(Installation.webhookPort(plane)).as("a cluster that has both").isEmpty();
-        // Not one that tries again for a minute what is refused.
+    void the_webhook_matches_the_policy_and_no_pod_is_created_ungated_while_switching_between_them(ControlPlane plane) {
+        assumeThat(Installation.webhookPort(plane)).as("the cluster supports MutatingAdmissionPolicy").isEmpty();
+        // The default client would retry a rejected request for a minute.
         try (var client = Connection.to(Credentials.client(plane.kubeconfig("admin"))).build();
-                var watch = new Watch(client)) {
+                var probe = new GateProbe(client)) {
             upgrade(plane, "agent.enabled=true,agent.operatorURL=https://127.0.0.1:1");
-            assertThat(created(client, SPECS.getFirst()).getVolumes()).as("no agent was heard").isEmpty();
-            eachAgentIsHeard(plane);
-            await("new pods wait for agents, too")
-                    .until(() -> !created(client, SPECS.getFirst()).getVolumes().isEmpty());
-            var byPolicy = SPECS.stream().map(spec -> created(client, spec)).toList();
+            assertThat(admittedSpec(client, SPECS.getFirst()).getVolumes()).as("volumes before any agent has connected").isEmpty();
+            recordAgentContact(plane);
+            await("new pods get the agent volume")
+                    .until(() -> !admittedSpec(client, SPECS.getFirst()).getVolumes().isEmpty());
+            var byPolicy = SPECS.stream().map(spec -> admittedSpec(client, spec)).toList();
             upgrade(plane, "admission.gate=Webhook");
-            await("nobody answers yet").until(() -> refused(client));
-            assertThatThrownBy(() -> created(client, SPECS.getFirst())).hasMessageContaining("gate.quorate.io");
+            await("pods are rejected while the webhook is down").until(() -> rejectsPods(client));
+            assertThatThrownBy(() -> admittedSpec(client, SPECS.getFirst())).hasMessageContaining("gate.quorate.io");
             plane.kubectl("run", "other", "--image=none", "--dry-run=server");
 
             try (var webhook = new TestWebhook(plane, Installation.webhookPort(plane).orElseThrow())) {
-                await("it is trusted").atMost(Scene.PATIENCE).until(() -> !refused(client));
-                assertThat(SPECS).map(spec -> created(client, spec)).isEqualTo(byPolicy);
+                await("the API server trusts the webhook").atMost(Scene.PATIENCE).until(() -> !rejectsPods(client));
+                assertThat(SPECS).map(spec -> admittedSpec(client, spec)).isEqualTo(byPolicy);
 
-                var before = trusted(client);
+                var before = caBundle(client);
                 plane.kubectl("-n", Cluster.INSTALLED, "patch", "secret", "quorate-webhook", "--type=merge", "-p",
                         "{\"data\":null}");
-                await("another authority is trusted").atMost(Scene.PATIENCE)
-                        .until(() -> !trusted(client).equals(before) && !refused(client));
+                await("the API server trusts the new CA").atMost(Scene.PATIENCE)
+                        .until(() -> !caBundle(client).equals(before) && !rejectsPods(client));
 
-                onlyItsTrustMayChange(plane);
+                assertOnlyCaBundleIsWritable(plane);
                 assertThat(webhook.asked().refused()).isEmpty();
                 assertThat(webhook.asked().used()).extracting(Right::what).containsAll(HelmChart.WEBHOOK_RESOURCES);
                 upgrade(plane, "admission.gate=Auto");
             }
-            await("the policy does it again").atMost(Scene.PATIENCE).until(() -> !refused(client));
+            await("the policy adds the gate again").atMost(Scene.PATIENCE).until(() -> !rejectsPods(client));
             upgrade(plane, "admission.gate=Webhook");
-            await("it is the webhook's turn").until(() -> refused(client));
-            assertThat(watch.ungated()).isFalse();
+            await("the API server calls the webhook again").until(() -> rejectsPods(client));
+            assertThat(probe.sawUngatedPod()).isFalse();
 
             plane.helm("uninstall", "quorate", "--namespace", Cluster.INSTALLED);
-            await("nothing of Quorate's holds pods back").atMost(Scene.PATIENCE).until(() -> !refused(client));
+            await("pods are accepted after the uninstall").atMost(Scene.PATIENCE).until(() -> !rejectsPods(client));
         }
         assertThat(plane.kubectl("-n", Cluster.INSTALLED, "get", "secrets,services")).doesNotContain("quorate");
     }
 
-    /** And what was attached for a pod that a node has halted is taken away. */
-    private static void eachAgentIsHeard(ControlPlane plane) {
+    /**
+     * Records twice, with the operator's permissions, that an agent has connected, and expects one write. Also checks
+     * that the operator may delete a VolumeAttachment, as it does for a self-fenced pod.
+     */
+    private static void recordAgentContact(ControlPlane plane) {
         var before = plane.audit().mark();
         try (var operator = plane.clientFor(plane.serviceAccountKubeconfig(Cluster.INSTALLED, "quorate"))) {
             var api = new KubernetesApi(operator, Cluster.INSTALLED);
             AgentCsiDriver.enable(api);
             AgentCsiDriver.enable(api);
-            plane.client().resource(ATTACHED).create();
-            api.deleteVolumeAttachment("of-a-halted-pod");
+            plane.client().resource(VOLUME_ATTACHMENT).create();
+            api.deleteVolumeAttachment("of-a-self-fenced-pod");
         }
         assertThat(plane.audit().since(before)).filteredOn(w -> w.resource().equals("csidrivers")).hasSize(1);
-        assertThat(plane.kubectl("get", "volumeattachments")).doesNotContain("of-a-halted-pod");
+        assertThat(plane.kubectl("get", "volumeattachments")).doesNotContain("of-a-self-fenced-pod");
     }
 
-    /** Not what is asked of it, though its rights would permit that. */
-    private static void onlyItsTrustMayChange(ControlPlane plane) {
+    /** Checks that the operator cannot change the webhook's rules, although RBAC alone would allow it. */
+    private static void assertOnlyCaBundleIsWritable(ControlPlane plane) {
         try (var operator = plane.clientFor(plane.serviceAccountKubeconfig(Cluster.INSTALLED, "quorate"))) {
             var gate = operator.admissionRegistration().v1().mutatingWebhookConfigurations().withName("quorate-gate")
                     .get();
@@ -121,32 +127,32 @@ class WebhookTest {
         }
     }
 
-    /** Makes pods of a group all the time. */
-    private static final class Watch implements AutoCloseable {
+    /** Creates group pods in a dry-run loop, and records whether one was admitted without the gate. */
+    private static final class GateProbe implements AutoCloseable {
         private final AtomicBoolean closed = new AtomicBoolean();
         private final AtomicBoolean ungated = new AtomicBoolean();
-        private final CompletableFuture<Void> watching;
+        private final CompletableFuture<Void> loop;
 
-        Watch(KubernetesClient client) {
-            watching = CompletableFuture.runAsync(() -> {
+        GateProbe(KubernetesClient client) {
+            loop = CompletableFuture.runAsync(() -> {
                 while (!closed.get()) {
                     try {
-                        if (created(client, SPECS.getFirst()).getSchedulingGates().isEmpty()) {
+                        if (admittedSpec(client, SPECS.getFirst()).getSchedulingGates().isEmpty()) {
                             ungated.set(true);
                         }
                     } catch (KubernetesClientException e) {
-                        // Refused, as it has to be while nothing puts on the gate.
+                        // Expected while neither the policy nor the webhook adds the gate.
                     }
                 }
             }, Thread::startVirtualThread);
         }
 
-        boolean ungated() { return ungated.get(); }
+        boolean sawUngatedPod() { return ungated.get(); }
 
         @Override
         public void close() {
             closed.set(true);
-            watching.join();
+            loop.join();
         }
     }
 
@@ -155,8 +161,8 @@ class WebhookTest {
                 Cluster.INSTALLED, "--reuse-values", "--set", values);
     }
 
-    /** What the API server would make of a new pod of a group. */
-    private static PodSpec created(KubernetesClient client, String spec) {
+    /** Returns the spec of a new group pod after admission, by a dry run. */
+    private static PodSpec admittedSpec(KubernetesClient client, String spec) {
         var pod = Serialization.unmarshal("""
                 apiVersion: v1
                 kind: Pod
@@ -167,15 +173,15 @@ class WebhookTest {
         return client.resource(pod).dryRun(true).create().getSpec();
     }
 
-    private static boolean refused(KubernetesClient client) {
+    private static boolean rejectsPods(KubernetesClient client) {
         try {
-            return created(client, SPECS.getFirst()) == null;
+            return admittedSpec(client, SPECS.getFirst()) == null;
         } catch (KubernetesClientException e) {
             return true;
         }
     }
 
-    private static String trusted(KubernetesClient client) {
+    private static String caBundle(KubernetesClient client) {
         return client.admissionRegistration().v1().mutatingWebhookConfigurations().withName("quorate-gate").get()
                 .getWebhooks().getFirst().getClientConfig().getCaBundle();
     }

@@ -10,7 +10,7 @@ import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Scene;
 import org.junit.jupiter.api.Test;
 
-/** Somebody else's webhook is asked about the pods of a group, and nobody answers. */
+/** Tests groups whose pods are subject to a third-party admission webhook that is unreachable. */
 @OnCluster
 class FailingWebhookTest {
 
@@ -28,19 +28,19 @@ class FailingWebhookTest {
               rules: [{apiGroups: [""], apiVersions: [v1], operations: [%s], resources: [pods]}]
             """;
 
-    private static void fails(Scene scene, String operations) {
+    private static void installFailingWebhook(Scene scene, String operations) {
         scene.create(WEBHOOK.formatted(operations));
-        scene.until("the webhook counts", s -> String.valueOf(
+        scene.until("the API server calls the webhook", s -> String.valueOf(
                 catchThrowable(() -> s.kubectl("run", "other", "--image=none", "--dry-run=server"))).contains(FAILED));
     }
 
-    private static void isMended(Scene scene) { scene.kubectl("delete", "validatingwebhookconfiguration", "$0"); }
+    private static void removeWebhook(Scene scene) { scene.kubectl("delete", "validatingwebhookconfiguration", "$0"); }
 
     @Test
-    void a_group_says_so_beforehand_and_is_moved_only_once_its_next_pod_would_be_taken(Scene scene) {
+    void a_group_reports_the_rejection_and_relocates_only_when_its_next_pod_would_be_admitted(Scene scene) {
         scene.create(Scene.GROUP, STATEFUL_SET);
-        scene.until("it waits", s -> Scene.gated(s.pod()));
-        fails(scene, "CREATE");
+        scene.until("the pod is gated", s -> Scene.gated(s.pod()));
+        installFailingWebhook(scene, "CREATE");
         scene.operator();
         assertThat(scene.awaitReason("ReadyToFailOver", "PodRefused")).contains(FAILED);
 
@@ -51,39 +51,39 @@ class FailingWebhookTest {
                 spec: {group: db, to: $2, until: "2099-01-01T00:00:00Z"}
                 """);
 
-        scene.until("it is told why not", s -> s.kubectl("get", "relocation", "-o", "json").contains(FAILED));
+        scene.until("the Relocation reports the webhook's error", s -> s.kubectl("get", "relocation", "-o", "json").contains(FAILED));
         assertThat(scene.pod()).matches(Scene::ready);
-        isMended(scene);
+        removeWebhook(scene);
         scene.awaitActive(2);
     }
 
-    /** It is the ReplicaSet that tries again, once it has changed. */
+    /** The ReplicaSet controller creates the pods, and retries as soon as the ReplicaSet changes. */
     @Test
-    void a_deployment_whose_next_pod_was_refused_is_woken_down_to_its_replica_set(Scene scene) {
+    void the_replica_set_of_a_deployment_is_annotated_to_retry_a_rejected_pod(Scene scene) {
         scene.active(DEPLOYMENT);
-        fails(scene, "CREATE");
+        installFailingWebhook(scene, "CREATE");
 
         scene.kubectl("delete", "pod", "--all");
 
         assertThat(scene.awaitReason("Stalled", "PodRefused")).contains(FAILED);
-        scene.until("it is woken", s -> s.kubectl("get", "replicaset", "-o", "json").contains(Names.WOKEN));
-        isMended(scene);
+        scene.until("the ReplicaSet is annotated", s -> s.kubectl("get", "replicaset", "-o", "json").contains(Names.WOKEN));
+        removeWebhook(scene);
         scene.awaitActive(1);
     }
 
     @Test
-    void while_the_operators_own_write_fails_the_rest_of_the_status_stays_true(Scene scene) {
+    void the_status_stays_accurate_while_the_webhook_rejects_the_operators_write(Scene scene) {
         scene.active(STATEFUL_SET);
         scene.node(1).crash();
         scene.awaitReason("Stalled", "FenceNeeded");
-        fails(scene, "CREATE, UPDATE");
+        installFailingWebhook(scene, "CREATE, UPDATE");
 
         scene.declareOff(1);
 
         assertThat(scene.awaitReason("Stalled", "WriteRefused")).contains(FAILED);
         scene.awaitReason("Exclusive", "NoOtherInstance");
         assertThat(scene.group().getStatus().toString()).doesNotContain("may still run");
-        isMended(scene);
+        removeWebhook(scene);
         scene.awaitActive(2);
     }
 }

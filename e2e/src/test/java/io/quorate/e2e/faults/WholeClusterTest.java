@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What concerns the whole cluster: a policy is missing, groups are of a later version, most nodes are silent. */
+/**
+ * Tests cluster-wide faults: a missing admission policy, groups written for a later version, and most nodes missing
+ * their heartbeats.
+ */
 @OnOwnCluster
 @Sampled(affectedBy = {Area.CONTROL_LOOP, Area.API_ACCESS}, limit = 1)
 class WholeClusterTest {
@@ -29,19 +32,19 @@ class WholeClusterTest {
     private Scene scene;
 
     @BeforeEach
-    void begin(Scene scene) {
+    void setUp(Scene scene) {
         this.scene = scene;
         plane = scene.plane();
     }
 
     @Test
-    void without_the_gates_policy_nothing_is_started() {
+    void no_group_starts_without_the_gate_policy() {
         plane.kubectl("delete", Installation.webhookPort(plane).isPresent()
                 ? "mutatingwebhookconfiguration"
                 : "mutatingadmissionpolicybinding", "quorate-gate");
         plane.kubectl("delete", "validatingadmissionpolicybinding", "quorate-gate-required");
-        // The API server goes by what it has heard of its policies, a moment later.
-        scene.until("pods come without a gate", s -> s.kubectl("run", "probe", "--image=none",
+        // The API server applies a policy change after a short delay.
+        scene.until("new pods have no gate", s -> s.kubectl("run", "probe", "--image=none",
                 "--labels=quorate.io/group=db", "--dry-run=server", "-o", "jsonpath={.spec.schedulingGates}")
                 .isBlank());
         scene.create(GROUP, STATEFUL_SET.replace("containers:",
@@ -58,58 +61,58 @@ class WholeClusterTest {
     }
 
     @Test
-    void a_group_written_for_a_later_version_is_left_alone_and_spoils_no_other() {
+    void a_group_written_for_a_later_version_is_left_unchanged_and_does_not_affect_others() {
         plane.kubectl("patch", "crd", "resourcegroups.quorate.io", "--type=json", "-p", """
                 [{"op": "add", "value": "Sometimes",
                   "path": "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/run/enum/-"}]""");
-        scene.until("the schema takes it", s -> s.kubectl("apply", "-f", s.file(Scene.as("odd", GROUP)
+        scene.until("the schema accepts the new value", s -> s.kubectl("apply", "-f", s.file(Scene.as("odd", GROUP)
                 + "  run: Sometimes\n")).contains("odd"));
         scene.create(GROUP, STATEFUL_SET);
         scene.operator();
 
         scene.awaitActive(1);
-        scene.until("it is said of the odd one", s -> stalled("odd").contains("spec.run (Sometimes) is not known"));
+        scene.until("the group reports the unknown value", s -> stalledMessage("odd").contains("spec.run (Sometimes) is not known"));
 
         scene.kubectl("patch", "rg", "db", "--type=merge", "-p", "{\"spec\":{\"run\":\"Sometimes\"}}");
-        scene.until("and of one that becomes it", s -> stalled("db").contains("what runs keeps running"));
+        scene.until("the running group reports the unknown value", s -> stalledMessage("db").contains("what runs keeps running"));
         scene.kubectl("patch", "rg", "db", "--type=merge", "-p", "{\"spec\":{\"run\":\"Always\"}}");
         scene.awaitActive(1);
         assertThat(scene.group().getStatus().epoch()).isEqualTo(1);
     }
 
-    /** Read without Java's types, which do not know that word either. */
-    private String stalled(String group) {
+    /** Reads the message with kubectl, because the Java model cannot parse the unknown value either. */
+    private String stalledMessage(String group) {
         return scene.kubectl("get", "rg", group, "-o", "jsonpath={.status.conditions[?(@.type=='Stalled')].message}");
     }
 
     @Test
     void b8_most_nodes_that_fall_silent_at_once_are_lost_only_if_they_stay_so() {
-        var more = Stream.of("more-1", "more-2", "more-3").map(n -> new KwokNode(plane, n, Duration.ofSeconds(1)))
+        var extraNodes = Stream.of("more-1", "more-2", "more-3").map(n -> new KwokNode(plane, n, Duration.ofSeconds(1)))
                 .toList();
-        KwokNode.bootAll(more);
+        KwokNode.bootAll(extraNodes);
         scene.create(FencingSteps.PERSON);
         try {
-            var silent = List.of(scene.node(1), scene.node(2), scene.node(3), more.getFirst());
+            var silent = List.of(scene.node(1), scene.node(2), scene.node(3), extraNodes.getFirst());
             OutageTest.assertNoLoss(scene, () -> silent.forEach(KwokNode::hang),
                     _ -> scene.awaitReason("Quorate", "OperatorBlind"),
                     () -> silent.forEach(KwokNode::resume));
 
-            Stream.of(scene.node(1), scene.node(2), more.get(0), more.get(1)).forEach(KwokNode::crash);
+            Stream.of(scene.node(1), scene.node(2), extraNodes.get(0), extraNodes.get(1)).forEach(KwokNode::crash);
             scene.awaitReason("Quorate", "OperatorBlind");
-            assertThat(deleted()).isFalse();
-            scene.until("it is believed, and what ran there deleted", s -> deleted());
+            assertThat(isPodDeleted()).isFalse();
+            scene.until("the nodes count as lost and the pod is deleted", s -> isPodDeleted());
             scene.awaitReason("Quorate", "VotesMissing");
             scene.declareOff(1);
             scene.node(2).boot();
-            scene.until("it is active on another", s -> Scene.ready(s.pod())
+            scene.until("the group is active on another node", s -> Scene.ready(s.pod())
                     && !s.pod().getSpec().getNodeName().equals(s.node(1).name()));
         } finally {
-            more.forEach(KwokNode::close);
-            more.forEach(n -> plane.client().nodes().withName(n.name()).delete());
+            extraNodes.forEach(KwokNode::close);
+            extraNodes.forEach(n -> plane.client().nodes().withName(n.name()).delete());
         }
     }
 
-    private boolean deleted() {
+    private boolean isPodDeleted() {
         return scene.client().pods().inNamespace(scene.namespace()).withName("db-0").get().getMetadata()
                 .getDeletionTimestamp() != null;
     }

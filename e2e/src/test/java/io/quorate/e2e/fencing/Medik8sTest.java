@@ -20,8 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The operators of medik8s are asked with the fields that their CRDs have, and answer with the conditions that they write. The CRDs here
- * are extracts; {@code -Dmedik8s.crds=FOLDER} takes the whole ones, as their repositories have them in {@code config/crd/bases}.
+ * Checks that Quorate creates remediations that match the medik8s CRDs, and understands the conditions that the medik8s
+ * operators write. The CRDs here are excerpts. {@code -Dmedik8s.crds=DIRECTORY} uses the complete ones, from {@code
+ * config/crd/bases} in the medik8s repositories.
  */
 @OnCluster
 class Medik8sTest {
@@ -47,24 +48,26 @@ class Medik8sTest {
                 subresources: {status: {}}
                 schema: {openAPIV3Schema: {type: object, properties: {spec: %4$s, status: %5$s}}}
             """;
-    private static final String RIGHTS = """
+    private static final String RBAC = """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: ClusterRole
             metadata: {name: "remediations-of-%1$s", labels: {quorate.io/remediation: "true"}}
             rules: [{apiGroups: [%1$s], resources: ["*"], verbs: [get, list, watch, create, delete]}]
             """;
 
-    /** What is declared, and what is asked for then: with the defaults of their CRDs. */
+    /**
+     * Each kind of remediation, with its template's spec and the spec expected after the CRD's defaults are applied.
+     */
     enum Remediation {
         SelfNodeRemediation("self-node-remediation.medik8s.io", """
                 {type: object, properties: {remediationStrategy: {type: string, default: Automatic,
                   enum: [Automatic, ResourceDeletion, OutOfServiceTaint]}}}""", "{}",
                 Map.of("remediationStrategy", "Automatic")) {
-            // It says nothing more before no pod is left on the node.
+            // This operator reports no further condition until the node has no pods left.
             @Override
-            void succeeds(Scene scene) {
-                say(scene, "Processing", "True");
-                scene.until("it is under way", s -> FencingSteps.fence(s).flatMap(Fences::condition).orElseThrow()
+            void succeed(Scene scene) {
+                setCondition(scene, "Processing", "True");
+                scene.until("the fence is in progress", s -> FencingSteps.fence(s).flatMap(Fences::condition).orElseThrow()
                         .getMessage().endsWith(s.node(1).name()));
                 scene.declareOff(1);
             }
@@ -82,44 +85,44 @@ class Medik8sTest {
                         "ipmi", "retrycount", 5,
                         "retryinterval", "5s", "timeout", "60s", "remediationStrategy", "ResourceDeletion")) {
             @Override
-            void succeeds(Scene scene) { say(scene, "FenceAgentActionSucceeded", "True"); }
+            void succeed(Scene scene) { setCondition(scene, "FenceAgentActionSucceeded", "True"); }
         },
         MachineDeletionRemediation("machine-deletion-remediation.medik8s.io", "{type: object}", "{}", Map.of()) {
-            // Its Node goes with the machine, and it has succeeded once another one has come in its place.
+            // The Node is deleted with the machine. The remediation succeeds once a replacement has joined.
             @Override
-            void succeeds(Scene scene) {
-                say(scene, "Processing", "True");
+            void succeed(Scene scene) {
+                setCondition(scene, "Processing", "True");
                 scene.kubectl("delete", "node", "$1");
-                scene.until("the Node is known to be gone",
+                scene.until("the group reports the missing Node",
                         s -> s.group().getStatus().owners().getFirst().reason().equals("NodeMissing"));
-                say(scene, "Succeeded", "True");
+                setCondition(scene, "Succeeded", "True");
             }
         };
 
         private final String group;
         private final String schema;
-        private final String declared;
-        private final Map<String, Object> asked;
+        private final String templateSpec;
+        private final Map<String, Object> expectedSpec;
 
-        Remediation(String group, String schema, String declared, Map<String, Object> asked) {
+        Remediation(String group, String schema, String templateSpec, Map<String, Object> expectedSpec) {
             this.group = group;
             this.schema = schema;
-            this.declared = declared;
-            this.asked = asked;
+            this.templateSpec = templateSpec;
+            this.expectedSpec = expectedSpec;
         }
 
-        abstract void succeeds(Scene scene);
+        abstract void succeed(Scene scene);
 
         private String plural() { return name().toLowerCase(Locale.ROOT) + "s." + group; }
 
-        /** As a group's node is lost. */
-        void isAskedFor(Scene scene) {
-            guards(scene, GROUP + "  fencing: {evidence: [NodeFenced]}");
+        /** Starts a group, crashes its node, and waits until Quorate has created the remediation. */
+        void trigger(Scene scene) {
+            startGroup(scene, GROUP + "  fencing: {evidence: [NodeFenced]}");
             scene.node(1).crash();
-            scene.until("it is asked for", s -> !objects(s).isEmpty());
+            scene.until("the remediation is created", s -> !objects(s).isEmpty());
         }
 
-        void guards(Scene scene, String resourceGroup) {
+        void startGroup(Scene scene, String resourceGroup) {
             install(scene);
             scene.create(resourceGroup, STATEFUL_SET);
             scene.operator();
@@ -135,14 +138,14 @@ class Medik8sTest {
                                     "{type: object, properties: {template: {type: object, properties: {spec: " + schema
                                             + "}}}}",
                                     "{type: object}")));
-            scene.create(RIGHTS.formatted(group));
-            scene.until("the template is there", s -> {
+            scene.create(RBAC.formatted(group));
+            scene.until("the template is created", s -> {
                 s.create("""
                         apiVersion: %s/v1alpha1
                         kind: %sTemplate
                         metadata: {name: default}
                         spec: {template: {spec: %s}}
-                        """.formatted(group, name(), declared));
+                        """.formatted(group, name(), templateSpec));
                 return true;
             });
             scene.create(FencingSteps.METHOD.formatted("medik8s", 10, """
@@ -156,7 +159,7 @@ class Medik8sTest {
                     .list().getItems();
         }
 
-        void say(Scene scene, String type, String status) {
+        void setCondition(Scene scene, String type, String status) {
             scene.kubectl("patch", plural(), scene.node(1).name(), "--type=merge", "--subresource=status", "-p", """
                     {"status": {"conditions": [{"type": "%s", "status": "%s", "reason": "RemediationStarted",
                       "message": "", "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}""".formatted(type, status));
@@ -165,13 +168,13 @@ class Medik8sTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_group_leaves_a_lost_node_once_the_other_operator_has_rebooted_it(Remediation kind, Scene scene) {
-        kind.isAskedFor(scene);
+    void a_group_fails_over_once_the_remediation_has_succeeded(Remediation kind, Scene scene) {
+        kind.trigger(scene);
         assertThat(kind.objects(scene)).singleElement().satisfies(o -> {
             assertThat(o.getMetadata().getName()).isEqualTo(scene.node(1).name());
-            assertThat(o.<Map<String, Object>>get("spec")).isEqualTo(kind.asked);
+            assertThat(o.<Map<String, Object>>get("spec")).isEqualTo(kind.expectedSpec);
         });
-        kind.succeeds(scene);
+        kind.succeed(scene);
 
         scene.awaitActive(2);
         assertThat(scene.group().getStatus().history().getFirst()).returns("NodeFenced", h -> h.evidence());
@@ -179,8 +182,8 @@ class Medik8sTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SelfNodeRemediation", "FenceAgentsRemediation"})
-    void none_is_begun_beside_that_of_node_health_check(Remediation kind, Scene scene) {
-        kind.guards(scene, GROUP);
+    void no_second_remediation_is_created_beside_that_of_node_health_check(Remediation kind, Scene scene) {
+        kind.startGroup(scene, GROUP);
         scene.node(1).crash();
         scene.create("""
                 apiVersion: %s/v1alpha1
@@ -189,9 +192,9 @@ class Medik8sTest {
                   name: $1-x7k2p
                   annotations: {remediation.medik8s.io/node-name: $1, remediation.medik8s.io/template-name: default}
                 spec: %s
-                """.formatted(kind.group, kind, kind.declared));
+                """.formatted(kind.group, kind, kind.templateSpec));
 
-        scene.until("the fence waits for it",
+        scene.until("the fence waits for the existing remediation",
                 s -> FencingSteps.fence(s).flatMap(Fences::condition).orElseThrow().getMessage().contains("x7k2p"));
         scene.declareOff(1);
 
@@ -199,21 +202,21 @@ class Medik8sTest {
         assertThat(kind.objects(scene)).hasSize(1);
     }
 
-    /** On bare metal the next machine may have the old name. */
+    /** On bare metal, the replacement machine may have the same name. */
     @Test
-    void a_machine_whose_name_another_has_by_now_is_gone_once_it_was_deleted(Scene scene) {
+    void a_deleted_machine_counts_as_fenced_even_if_its_replacement_has_the_same_name(Scene scene) {
         var kind = Remediation.MachineDeletionRemediation;
-        kind.isAskedFor(scene);
-        kind.say(scene, "Processing", "True");
+        kind.trigger(scene);
+        kind.setCondition(scene, "Processing", "True");
         scene.kubectl("delete", "node", "$1");
-        scene.until("the Node is known to be gone",
+        scene.until("the group reports the missing Node",
                 s -> s.group().getStatus().owners().getFirst().reason().equals("NodeMissing"));
         scene.awaitReason("Stalled", "NoPersonNeeded");
 
         try (var other = new KwokNode(scene.plane(), scene.node(1).name(), Duration.ofSeconds(1))) {
             other.boot();
             other.awaitReady();
-            kind.say(scene, "Succeeded", "True");
+            kind.setCondition(scene, "Succeeded", "True");
 
             scene.until("the group runs again", s -> s.condition("Ready").orElseThrow().getReason().equals("Active"));
         }

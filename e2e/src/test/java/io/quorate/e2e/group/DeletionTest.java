@@ -14,13 +14,13 @@ import io.quorate.port.client.KubernetesApi;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/** Quorate deletes the object that it has read, and not the next one of its name. */
+/** Checks that a delete has a UID precondition, so that it spares a later object with the same name. */
 @OnCluster
 class DeletionTest {
 
     @Test
-    void a_fencing_job_that_was_made_anew_survives(Scene scene) {
-        onlyTheOneThatWasRead(scene, Job.class, KubernetesApi::delete, """
+    void a_recreated_fencing_job_is_not_deleted(Scene scene) {
+        assertDeletesOnlyTheOriginal(scene, Job.class, KubernetesApi::delete, """
                 apiVersion: batch/v1
                 kind: Job
                 metadata: {name: one, namespace: $1}
@@ -29,8 +29,8 @@ class DeletionTest {
     }
 
     @Test
-    void a_remediation_that_was_made_anew_survives(Scene scene) {
-        onlyTheOneThatWasRead(scene, GenericKubernetesResource.class, KubernetesApi::delete, """
+    void a_recreated_remediation_is_not_deleted(Scene scene) {
+        assertDeletesOnlyTheOriginal(scene, GenericKubernetesResource.class, KubernetesApi::delete, """
                 apiVersion: coordination.k8s.io/v1
                 kind: Lease
                 metadata: {name: one, namespace: $1}
@@ -39,8 +39,8 @@ class DeletionTest {
     }
 
     @Test
-    void a_fence_that_was_made_anew_survives(Scene scene) {
-        onlyTheOneThatWasRead(scene, NodeFence.class, KubernetesApi::delete, """
+    void a_recreated_fence_is_not_deleted(Scene scene) {
+        assertDeletesOnlyTheOriginal(scene, NodeFence.class, KubernetesApi::delete, """
                 apiVersion: quorate.io/v1alpha1
                 kind: NodeFence
                 metadata: {name: none.$1, labels: {quorate.io/operator: nobody}}
@@ -49,8 +49,8 @@ class DeletionTest {
     }
 
     @Test
-    void a_relocation_that_was_made_anew_survives(Scene scene) {
-        onlyTheOneThatWasRead(scene, Relocation.class, KubernetesApi::delete, """
+    void a_recreated_relocation_is_not_deleted(Scene scene) {
+        assertDeletesOnlyTheOriginal(scene, Relocation.class, KubernetesApi::delete, """
                 apiVersion: quorate.io/v1alpha1
                 kind: Relocation
                 metadata: {name: one, namespace: $1}
@@ -58,18 +58,18 @@ class DeletionTest {
                 """);
     }
 
-    private static <T extends HasMetadata> void onlyTheOneThatWasRead(Scene scene, Class<T> type,
+    private static <T extends HasMetadata> void assertDeletesOnlyTheOriginal(Scene scene, Class<T> type,
             BiConsumer<KubernetesApi, T> delete, String manifest) {
         var client = scene.client();
         var api = new KubernetesApi(client, Cluster.INSTALLED);
         var object = client.getKubernetesSerialization().unmarshal(manifest.replace("$1", scene.namespace()), type);
-        var read = client.resource(object).create();
-        delete.accept(api, read);
+        var original = client.resource(object).create();
+        delete.accept(api, original);
         assertThat(client.resource(object).get()).isNull();
-        var anew = client.resource(object).create();
+        var recreated = client.resource(object).create();
 
-        delete.accept(api, read);
+        delete.accept(api, original);
 
-        assertThat(client.resource(object).get().getMetadata().getUid()).isEqualTo(anew.getMetadata().getUid());
+        assertThat(client.resource(object).get().getMetadata().getUid()).isEqualTo(recreated.getMetadata().getUid());
     }
 }

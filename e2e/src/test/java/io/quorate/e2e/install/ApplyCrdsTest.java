@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code kubectl quorate apply-crds}, with no other rights than those of the chart's hook. */
+/** Tests {@code kubectl quorate apply-crds} with only the permissions of the chart's hook. */
 @OnOwnCluster
 class ApplyCrdsTest {
 
@@ -26,7 +26,7 @@ class ApplyCrdsTest {
     private static final String FIELD = "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/";
 
     @BeforeEach
-    void rights(ControlPlane plane) throws IOException {
+    void grantHookPermissions(ControlPlane plane) throws IOException {
         var hook = HelmChart.template(plane, "--show-only", "templates/upgrade.yaml");
         plane.kubectl("apply", "-f",
                 Files.writeString(plane.dir().resolve("rights.yaml"), Stream.of(hook.split("---\n"))
@@ -40,20 +40,20 @@ class ApplyCrdsTest {
     }
 
     @Test
-    void one_that_is_missing_is_made_and_an_older_one_becomes_this_versions(ControlPlane plane) {
+    void a_missing_crd_is_created_and_an_older_one_is_updated(ControlPlane plane) {
         plane.kubectl("delete", "crd", "fencingmethods.quorate.io");
-        change(plane, "{\"op\":\"remove\",\"path\":\"" + FIELD + "failover/properties/notReadyFor\"}");
+        patchCrd(plane, "{\"op\":\"remove\",\"path\":\"" + FIELD + "failover/properties/notReadyFor\"}");
 
         assertThat(HelmHook.applyCrds(plane)).contains(GROUPS + ": applied", "fencingmethods.quorate.io: applied");
 
-        // 1.30 leaves selectableFields out, which are in another CRD.
+        // Kubernetes 1.30 drops selectableFields, which another CRD uses, so only this CRD is compared there.
         assertThat(plane.kubectl("diff", "--server-side", "--force-conflicts", "-f",
                 ApiVersion.since(plane, 31) ? CRDS : CRDS + GROUPS + ".yaml")).isEmpty();
     }
 
     @Test
-    void a_newer_one_stays_as_it_is(ControlPlane plane) {
-        change(plane, "{\"op\":\"add\",\"path\":\"" + FIELD + "later\",\"value\":{\"type\":\"string\"}}");
+    void a_newer_crd_is_left_unchanged(ControlPlane plane) {
+        patchCrd(plane, "{\"op\":\"add\",\"path\":\"" + FIELD + "later\",\"value\":{\"type\":\"string\"}}");
         var newer = plane.kubectl("get", "crd", GROUPS, "-o", "yaml");
 
         assertThat(HelmHook.applyCrds(plane)).contains(GROUPS + ": stays, it is newer and has v1alpha1 spec.later");
@@ -62,8 +62,8 @@ class ApplyCrdsTest {
     }
 
     @Test
-    void one_that_is_neither_is_refused_before_any_is_changed(ControlPlane plane) {
-        change(plane, "{\"op\":\"move\",\"from\":\"" + FIELD + "priority\",\"path\":\"" + FIELD + "weight\"}");
+    void a_diverged_crd_is_rejected_before_any_crd_is_changed(ControlPlane plane) {
+        patchCrd(plane, "{\"op\":\"move\",\"from\":\"" + FIELD + "priority\",\"path\":\"" + FIELD + "weight\"}");
         var before = plane.kubectl("get", "crds", "-o", "yaml");
 
         assertThatExceptionOfType(CommandFailed.class).isThrownBy(() -> HelmHook.applyCrds(plane))
@@ -73,7 +73,7 @@ class ApplyCrdsTest {
         assertThat(plane.kubectl("get", "crds", "-o", "yaml")).isEqualTo(before);
     }
 
-    private static void change(ControlPlane plane, String operation) {
+    private static void patchCrd(ControlPlane plane, String operation) {
         plane.kubectl("patch", "crd", GROUPS, "--type=json", "-p", "[" + operation + "]");
     }
 }

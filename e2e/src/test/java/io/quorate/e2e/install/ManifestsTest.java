@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The folder {@code manifests}, for {@code kubectl apply -k}. */
+/** Tests the directory {@code manifests}, which is for {@code kubectl apply -k}. */
 @OnCluster
 class ManifestsTest {
 
@@ -27,20 +27,20 @@ class ManifestsTest {
 
     /** Rewrite with {@code mvn -pl e2e -am test -Dtest=ManifestsTest -Dquorate.manifests.write=true}. */
     @Test
-    void they_are_what_the_chart_makes_of_its_default_values(ControlPlane plane) throws IOException {
-        var made = HelmChart.template(plane, "--kube-version", "1.36.0", "--include-crds", "--no-hooks");
+    void the_manifests_match_the_chart_with_default_values(ControlPlane plane) throws IOException {
+        var rendered = HelmChart.template(plane, "--kube-version", "1.36.0", "--include-crds", "--no-hooks");
         var checkedIn = CHECKOUT.resolve("manifests/quorate.yaml");
         if (Boolean.getBoolean("quorate.manifests.write")) {
-            Files.writeString(checkedIn, made);
+            Files.writeString(checkedIn, rendered);
         }
 
         assertThat(checkedIn).as("stale: run `mvn -pl e2e -am test -Dtest=ManifestsTest -Dquorate.manifests.write=true"
-                + " -Dsurefire.failIfNoSpecifiedTests=false` and commit it").hasContent(made);
+                + " -Dsurefire.failIfNoSpecifiedTests=false` and commit it").hasContent(rendered);
     }
 
     @Test
     @DisabledIfSystemProperty(named = "quorate.kubernetes", matches = "1\\.3[0-5]", disabledReason = "they are for 1.36 and newer")
-    void they_are_installed_from_a_git_repository_with_an_image_of_ones_own(ControlPlane plane, @TempDir Path dir)
+    void the_manifests_install_from_a_git_repository_with_a_custom_image(ControlPlane plane, @TempDir Path dir)
             throws IOException {
         var repository = Files.createDirectories(dir.resolve("repository/manifests"));
         try (var files = Files.newDirectoryStream(CHECKOUT.resolve("manifests"))) {
@@ -56,18 +56,18 @@ class ManifestsTest {
                 images: [{name: quorate/operator, newName: registry.example.com/quorate, newTag: "7"}]
                 """.formatted(repository.getParent()));
 
-        var made = plane.client().load(new ByteArrayInputStream(plane.kubectl("apply", "--dry-run=server",
+        var rendered = plane.client().load(new ByteArrayInputStream(plane.kubectl("apply", "--dry-run=server",
                 "--server-side", "--force-conflicts", "-o", "yaml", "-k", dir.toString())
                 .getBytes(StandardCharsets.UTF_8))).items();
 
-        assertThat(made).extracting(HasMetadata::getKind).contains("CustomResourceDefinition", "Namespace",
+        assertThat(rendered).extracting(HasMetadata::getKind).contains("CustomResourceDefinition", "Namespace",
                 "MutatingAdmissionPolicy");
-        assertThat(made).filteredOn(Deployment.class::isInstance).singleElement().satisfies(d -> assertThat(
+        assertThat(rendered).filteredOn(Deployment.class::isInstance).singleElement().satisfies(d -> assertThat(
                 ((Deployment) d).getSpec().getTemplate().getSpec().getContainers().getFirst().getImage())
                 .isEqualTo("registry.example.com/quorate:7"));
     }
 
-    private static void git(Path folder, String... arguments) {
-        Command.run(Stream.concat(Stream.of("git", "-C", folder.toString()), Stream.of(arguments)).toList(), Map.of());
+    private static void git(Path directory, String... arguments) {
+        Command.run(Stream.concat(Stream.of("git", "-C", directory.toString()), Stream.of(arguments)).toList(), Map.of());
     }
 }

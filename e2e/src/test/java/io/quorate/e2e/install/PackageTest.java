@@ -26,26 +26,26 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What users get of this build, unpacked elsewhere: it needs no checkout, no JDK and no variable of this machine. */
+/** Checks that the release packages work without a checkout, a JDK or the host's environment variables. */
 @OnCluster
 class PackageTest {
 
     private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
 
     @BeforeAll
-    static void built() {
-        assumeTrue(Files.exists(archive("tar.gz")), "nothing is packaged: run mvn -DskipTests -pl dist -am package");
+    static void requirePackages() {
+        assumeTrue(Files.exists(archive("tar.gz")), "The packages have not been built: run mvn -DskipTests -pl dist -am package");
     }
 
     @Test
-    void the_image_runs_a_group_and_says_that_it_works(Scene scene) throws IOException {
+    void the_image_runs_a_group_and_passes_check_install(Scene scene) throws IOException {
         scene.create(OperatorSetup.LEADER_ELECTION_RBAC, GROUP, STATEFUL_SET);
         var log = scene.plane().log("image-" + scene.namespace());
-        var operator = ChildProcess.start("image", inImage(scene), Map.of(), log);
+        var operator = ChildProcess.start("image", imageCommand(scene), Map.of(), log);
         try {
             scene.awaitActive(1);
 
-            assertThat(Command.run(inImage(scene, "check-install", "--operator-namespace=" + scene.namespace(),
+            assertThat(Command.run(imageCommand(scene, "check-install", "--operator-namespace=" + scene.namespace(),
                     "--namespaces=" + scene.namespace()), Map.of())).contains(" leads\n",
                             "new pods of groups in namespace " + scene.namespace() + " are put behind the gate");
             assertThat(log).content().doesNotContainIgnoringCase("[warning]", "[error]", "WARNING:");
@@ -55,7 +55,7 @@ class PackageTest {
     }
 
     @Test
-    void the_archive_has_the_command_line_and_the_chart(ControlPlane plane, @TempDir Path dir) {
+    void the_archive_contains_the_cli_and_the_chart(ControlPlane plane, @TempDir Path dir) {
         Command.run(List.of("tar", "-xzf", archive("tar.gz").toString(), "-C", dir.toString(),
                 "--strip-components=1"), Map.of());
 
@@ -68,17 +68,17 @@ class PackageTest {
     }
 
     @Test
-    void helm_makes_the_same_of_the_packaged_chart(ControlPlane plane) {
+    void the_packaged_chart_renders_like_the_source_chart(ControlPlane plane) {
         assertThat(plane.helm("template", "quorate", archive("tgz").toString(), "--include-crds")).isEqualTo(
                 plane.helm("template", "quorate", CHECKOUT.resolve("charts/quorate").toString(), "--include-crds"));
     }
 
-    private static Path archive(String form) {
-        return CHECKOUT.resolve("dist/target/quorate-" + System.getProperty("quorate.version") + "." + form);
+    private static Path archive(String extension) {
+        return CHECKOUT.resolve("dist/target/quorate-" + System.getProperty("quorate.version") + "." + extension);
     }
 
-    /** What the Dockerfile makes of the image's arguments, in an environment that is empty but for the settings. */
-    private static List<String> inImage(Scene scene, String... arguments) throws IOException {
+    /** Returns the image's entrypoint with these arguments, in an environment that has only the operator's settings. */
+    private static List<String> imageCommand(Scene scene, String... arguments) throws IOException {
         var entrypoint = OperatorImage.said("ENTRYPOINT").replace("/quorate/", OperatorImage.FILES + "/");
         var command = new ArrayList<>(List.of("env", "-i",
                 "KUBECONFIG=" + scene.plane().serviceAccountKubeconfig(Cluster.INSTALLED, "quorate"),

@@ -15,15 +15,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The chart's defaults where pods are restricted everywhere, as on Talos, and critical ones need a quota, as on GKE. */
+/**
+ * Tests the chart's defaults on a cluster that restricts pods in all namespaces, like Talos, and requires a quota for
+ * critical pods, like GKE.
+ */
 class PodSecurityTest {
 
-    private static final String LEFT_OUT = "The node agents are NOT installed: ";
+    private static final String AGENTS_OMITTED = "The node agents are NOT installed: ";
     private static final String AGENTS_ADDED = "This upgrade adds the node agents";
     private static final String POLICY_ADDED = "This upgrade adds the NetworkPolicy";
 
     @Test
-    void agents_come_once_their_namespace_permits_them_and_then_stay(@TempDir Path dir) {
+    void agents_are_installed_once_the_namespace_allows_them_and_are_kept_afterwards(@TempDir Path dir) {
         try (var plane = UninstallTest.strict(dir);
                 var node = new KwokNode(plane, "one", Duration.ofSeconds(1), Map.of("kubernetes.io/os", "linux"))) {
             node.boot();
@@ -33,18 +36,18 @@ class PodSecurityTest {
             talos.create();
 
             assertThat(install(plane, "--set", "networkPolicy.enabled=false"))
-                    .contains(LEFT_OUT + "Talos", "enforce=privileged").doesNotContain(AGENTS_ADDED, POLICY_ADDED);
+                    .contains(AGENTS_OMITTED + "Talos", "enforce=privileged").doesNotContain(AGENTS_ADDED, POLICY_ADDED);
             talos.delete();
             enforce(plane, "baseline");
             assertThat(install(plane, "--reset-values"))
-                    .contains(LEFT_OUT + "the namespace enforces the Pod Security Standard baseline", POLICY_ADDED)
+                    .contains(AGENTS_OMITTED + "the namespace enforces the Pod Security Standard baseline", POLICY_ADDED)
                     .doesNotContain(AGENTS_ADDED);
             assertThat(plane.kubectl("get", "daemonsets,csidrivers", "-A", "-o", "name")).isEmpty();
 
             enforce(plane, "privileged");
-            assertThat(install(plane)).doesNotContain(LEFT_OUT, POLICY_ADDED).contains(AGENTS_ADDED,
+            assertThat(install(plane)).doesNotContain(AGENTS_OMITTED, POLICY_ADDED).contains(AGENTS_ADDED,
                     "SelfFenced", "agent.enabled=false");
-            await("an agent's pod is taken").atMost(Scene.PATIENCE)
+            await("an agent pod is admitted").atMost(Scene.PATIENCE)
                     .until(() -> plane.kubectl("get", "pods", "-A", "-o", "name").contains("quorate-agent"));
 
             enforce(plane, "restricted");

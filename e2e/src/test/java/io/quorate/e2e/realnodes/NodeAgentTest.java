@@ -24,7 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The chart's agents on real nodes: a group starts and runs only while most of its owners vouch for it. */
+/**
+ * Tests the chart's agents on real nodes: a group starts and runs only while a majority of its owners vote for its
+ * node.
+ */
 @OnRealNodes
 @Sampled(affectedBy = {Area.AGENT, Area.TLS}, limit = 1)
 class NodeAgentTest {
@@ -38,25 +41,27 @@ class NodeAgentTest {
     static void boot() { nodes = new NodesWithAgents(dir, "votes"); }
 
     @AfterAll
-    static void end() {
+    static void shutDown() {
         if (nodes != null) {
             nodes.close();
         }
     }
 
-    /** How often the kubelet of the first node has asked too early. */
-    private long waits() {
+    /**
+     * Returns how often the agent on node 1 has refused to mount a pod's CSI volume because the group may not run yet.
+     */
+    private long refusedMounts() {
         return story.node(1).said("agent").lines().filter(l -> l.contains("waits until its group may run")).count();
     }
 
     @BeforeEach
-    void begin() { story = nodes.next(); }
+    void setUp() { story = nodes.next(); }
 
     @AfterEach
     void close() { story.close(); }
 
     @Test
-    void a_group_is_halted_where_its_node_loses_the_others_and_goes_on_when_they_are_back() {
+    void an_isolated_node_freezes_the_cgroup_and_thaws_it_when_the_network_returns() {
         var before = story.beginsByVotes();
 
         story.node(1).linkDown();
@@ -68,29 +73,29 @@ class NodeAgentTest {
         assertThat(story.instance().getStatus().getContainerStatuses().getFirst().getRestartCount()).isZero();
     }
 
-    /** Nothing could fence the node, and nobody is asked. */
+    /** No fencing method exists, and no manual action is needed. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_group_leaves_a_node_that_is_lost_by_the_votes_of_the_others(boolean cutOff) {
+    void a_group_fails_over_from_a_lost_node_by_self_fencing(boolean isolated) {
         var before = story.begins();
         story.awaitVotes();
 
-        if (cutOff) {
+        if (isolated) {
             story.node(1).linkDown();
         } else {
             story.node(1).powerOff();
         }
 
         story.awaitActiveByVotes(2);
-        if (cutOff) {
+        if (isolated) {
             story.node(1).linkUp();
-            story.until("nothing is left of it", () -> !story.node(1).keeps(before.uid()));
+            story.until("the old pod's cgroup is removed", () -> !story.node(1).keeps(before.uid()));
         }
     }
 
-    /** Its agent goes for good, and so does what it has looked after. */
+    /** A shutdown stops both the agent and the pods that it supervises. */
     @Test
-    void a_group_leaves_a_node_that_is_shut_down() {
+    void a_group_fails_over_from_a_node_that_is_shut_down() {
         story.begins();
         story.awaitVotes();
 
@@ -107,45 +112,45 @@ class NodeAgentTest {
                 .toArray(String[]::new));
     }
 
-    /** All that it knows, the operator has told it. */
+    /** An agent gets all its information from the operator. */
     @Test
     void an_agent_reads_nothing_from_the_api_server() {
         var plane = nodes.cluster.plane();
-        // Kubernetes shows these to every service account: whose certificates to trust.
+        // Kubernetes lets every service account read ClusterTrustBundles.
         var kinds = plane.kubectl("api-resources", "--verbs=list", "-o", "name").lines()
                 .filter(kind -> !kind.equals("clustertrustbundles.certificates.k8s.io")).toList();
 
         assertThat(kinds).contains("pods", "configmaps", "secrets", "resourcegroups.quorate.io");
         assertThat(kinds).allSatisfy(kind -> assertThatExceptionOfType(CommandFailed.class)
                 .isThrownBy(() -> asAgent("get", kind, "--all-namespaces")).withMessageContaining("Forbidden"));
-        // It may ask who it is, and read what everybody may.
+        // The agent has only the permissions of every service account: self-reviews and trust bundles.
         assertThat(asAgent("auth", "can-i", "--list", "--no-headers").lines().filter(l -> !l.startsWith(" ")))
                 .isNotEmpty().allMatch(l -> l.matches("(selfsubject|clustertrustbundles\\.).*"));
     }
 
     @Test
-    void after_a_power_cut_nothing_starts_before_most_of_its_owners_are_back() {
+    void after_a_power_failure_a_group_starts_only_when_most_of_its_owners_are_back() {
         story.beginsByVotes();
 
         IntStream.rangeClosed(1, 3).forEach(i -> story.node(i).powerOff());
         var last = story.writes().last();
-        var waited = waits();
+        var refusedBefore = refusedMounts();
         story.node(1).boot();
         story.node(1).awaitReady();
-        story.until("the kubelet has asked for the volume", () -> waits() > waited);
-        var first = waits();
+        story.until("the kubelet has tried to mount the volume", () -> refusedMounts() > refusedBefore);
+        var first = refusedMounts();
         story.node(1).startKubeletAnew();
-        story.until("the next kubelet has asked, too", () -> waits() > first);
+        story.until("the restarted kubelet has tried to mount the volume", () -> refusedMounts() > first);
         assertThat(story.writes().last()).isEqualTo(last);
         story.node(2).boot();
 
-        story.until("it writes again", () -> last.until(story.writes().last()).toMillis() > 0);
+        story.until("the instance writes again", () -> last.until(story.writes().last()).toMillis() > 0);
         assertThat(story.writes().last().uid()).isEqualTo(last.uid());
     }
 
-    /** As with a firewall that lets no agent through: everything else is well. */
+    /** Simulates a firewall that blocks the traffic between agents and nothing else. */
     @Test
-    void a_group_whose_nodes_reach_the_operator_and_not_each_other_goes_on_without_votes() {
+    void a_group_keeps_running_without_votes_if_its_agents_reach_only_the_operator() {
         var before = story.beginsByVotes();
         story.awaitVotes();
 
@@ -154,17 +159,17 @@ class NodeAgentTest {
 
         story.node(1).startContainerdAnew();
         story.node(1).startKubeletAnew();
-        story.until("the group says so", () -> story.kubectl("get", "events").contains("WithoutVotes"));
+        story.until("the group emits the WithoutVotes event", () -> story.kubectl("get", "events").contains("WithoutVotes"));
         story.hasGoneOn(before);
     }
 
     @Test
-    void agents_are_exchanged_and_no_group_notices() {
+    void a_rolling_update_of_the_agents_does_not_interrupt_a_group() {
         var before = story.beginsByVotes();
 
         var plane = nodes.cluster.plane();
         plane.kubectl("-n", Cluster.INSTALLED, "rollout", "restart", "daemonset/quorate-agent");
-        story.until("its node has two agents", () -> agentsOnFirstNode() == 2);
+        story.until("the active node has two agent pods", () -> agentsOnFirstNode() == 2);
         story.node(1).startContainerdAnew();
         story.node(1).startKubeletAnew();
         plane.kubectl("-n", Cluster.INSTALLED, "rollout", "status", "daemonset/quorate-agent", "--timeout=180s");
@@ -176,19 +181,19 @@ class NodeAgentTest {
         story.goesOn();
     }
 
-    /** Those who promised never to vote for another node are free again then. */
+    /** The new epoch releases the voters that had promised never to vote for another node. */
     @Test
-    void a_group_comes_under_votes_again_once_its_nodes_agent_is_back() {
+    void self_fencing_resumes_when_the_agent_of_the_active_node_returns() {
         var before = story.begins();
         story.awaitVotes();
         var plane = nodes.cluster.plane();
 
         plane.kubectl("label", "node", "n2", "n3", "agents=yes");
         upgrade("agent.nodeSelector.agents=yes");
-        story.until("its agent has ended", () -> agentsOnFirstNode() == 0);
+        story.until("the active node's agent has stopped", () -> agentsOnFirstNode() == 0);
         story.goesOn();
         plane.kubectl("label", "node", "n1", "agents=yes");
-        story.until("it has votes again", () -> story.epoch() > before.epoch());
+        story.until("the group has a new epoch", () -> story.epoch() > before.epoch());
         story.awaitVotes();
         assertThat(story.writes().last().uid()).isEqualTo(before.uid());
         story.node(1).linkDown();
@@ -197,18 +202,18 @@ class NodeAgentTest {
     }
 
     @Test
-    void agents_are_taken_away_and_come_back_and_the_group_runs_on() {
+    void a_group_keeps_running_while_agents_are_uninstalled_and_reinstalled() {
         var before = story.beginsByVotes();
-        Writes.Line without;
+        Writes.Line withoutAgent;
         try {
             upgrade("agent.leaving=true");
-            var next = restarted(before);
+            var next = recreatePod(before);
 
             upgrade("agent.enabled=false");
             nodes.cluster.plane().kubectl("-n", Cluster.INSTALLED, "wait", "--for=delete", "pod", "-l",
                     "app.kubernetes.io/component=agent", "--timeout=120s");
             story.goesOn();
-            without = restarted(next);
+            withoutAgent = recreatePod(next);
         } finally {
             upgrade("agent.enabled=true,agent.leaving=false");
             nodes.cluster.plane().kubectl("-n", Cluster.INSTALLED, "rollout", "status", "daemonset/quorate-agent",
@@ -216,8 +221,8 @@ class NodeAgentTest {
         }
 
         story.goesOn();
-        assertThat(story.writes().last().uid()).isEqualTo(without.uid());
-        restarted(without);
+        assertThat(story.writes().last().uid()).isEqualTo(withoutAgent.uid());
+        recreatePod(withoutAgent);
         story.awaitVotes();
     }
 
@@ -227,7 +232,7 @@ class NodeAgentTest {
                 .count();
     }
 
-    private Writes.Line restarted(Writes.Line before) {
+    private Writes.Line recreatePod(Writes.Line before) {
         story.kubectl("delete", "pod", "db-0", "--wait=false");
         story.awaitAnother(before);
         return story.writes().last();

@@ -15,47 +15,47 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** The patent's second story, on nodes that really run containers, each with its agent: all lose their power, and two come back. */
+/** The patent's second scenario on real nodes with agents: all nodes lose power, and two return. */
 @Isolated
 @OnRealNodes
 @EnabledIfSystemProperty(named = "quorate.full", matches = "true")
 class PowerCutTest {
 
     private static final int NODES = 9;
-    private static final String WAITS = "waits until its group may run on this node";
+    private static final String MOUNT_REFUSED = "waits until its group may run on this node";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path dir;
 
     @Test
-    void of_nine_nodes_two_are_back_and_only_the_group_that_lists_both_runs() {
+    void when_two_of_nine_nodes_return_only_the_group_that_lists_both_runs() {
         try (var cluster = RealCluster.withAgents(dir, NODES);
                 var both = new Story(cluster, "both", List.of("n1", "n4", "n7"));
                 var one = new Story(cluster, "one", List.of("n4", "n5", "n6"));
                 var none = new Story(cluster, "none", List.of("n2", "n5", "n8"))) {
-            var stories = List.of(both, one, none);
-            stories.forEach(Story::beginsByVotes);
+            var groups = List.of(both, one, none);
+            groups.forEach(Story::beginsByVotes);
 
             cluster.plane().stopApiServer();
             IntStream.rangeClosed(1, NODES).forEach(i -> cluster.node(i).powerOff());
-            var last = stories.stream().map(s -> s.writes().last()).toList();
-            var waited = waits(cluster);
+            var last = groups.stream().map(s -> s.writes().last()).toList();
+            var refusedBefore = refusedMounts(cluster);
             cluster.plane().startApiServer();
             Stream.of(1, 4).forEach(i -> cluster.node(i).boot());
 
-            both.until("it writes again", () -> !both.writes().last().equals(last.getFirst()));
-            one.until("its pod waits for votes", () -> waits(cluster) > waited);
+            both.until("the instance writes again", () -> !both.writes().last().equals(last.getFirst()));
+            one.until("the pod waits for votes", () -> refusedMounts(cluster) > refusedBefore);
             assertThat(both.writes().last().uid()).isEqualTo(last.getFirst().uid());
             assertThat(one.writes().last()).isEqualTo(last.get(1));
             assertThat(none.writes().last()).isEqualTo(last.get(2));
 
             cluster.node(5).boot();
-            one.until("it writes again", () -> !one.writes().last().equals(last.get(1)));
+            one.until("the instance writes again", () -> !one.writes().last().equals(last.get(1)));
         }
     }
 
-    /** How often a pod has had to wait on the fourth node. */
-    private static long waits(RealCluster cluster) {
-        return cluster.node(4).said("agent").lines().filter(l -> l.contains(WAITS)).count();
+    /** Returns how often the agent on node 4 has refused to mount a pod's CSI volume. */
+    private static long refusedMounts(RealCluster cluster) {
+        return cluster.node(4).said("agent").lines().filter(l -> l.contains(MOUNT_REFUSED)).count();
     }
 }

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The API server says what was true some time ago, and kubelets go by it. The nodes know better. */
+/**
+ * After etcd is restored from a backup, kubelets start pods from outdated state. The agents remember the later epoch
+ * and prevent an overlap.
+ */
 @OnRealNodes
 @Sampled(affectedBy = {Area.AGENT, Area.RECORDS}, limit = 1)
 class RestoredBackupTest {
@@ -30,16 +33,16 @@ class RestoredBackupTest {
             story.awaitActive(2);
             var after = story.writes().last();
             story.node(1).linkUp();
-            story.until("nothing is left of it", () -> !story.node(1).keeps(before.uid()));
+            story.until("the old pod's cgroup is removed", () -> !story.node(1).keeps(before.uid()));
 
             nodes.cluster.restore(backup);
-            // That of the second node, which would stop what the API server does not know, comes too late.
+            // The kubelet of node 2 stays down, so it cannot stop the pod that the restored API server does not know.
             story.node(1).startKubelet();
             story.node(3).startKubelet();
 
-            story.until("it has an epoch of its own", () -> story.epoch() > after.epoch());
+            story.until("the group has a new epoch", () -> story.epoch() > after.epoch());
             story.awaitActive(1);
-            assertThat(story.writes().turns()).as("nobody wrote while another did")
+            assertThat(story.writes().turns()).as("the order of the writers")
                     .containsExactly(before.uid(), after.uid(), before.uid());
         }
     }

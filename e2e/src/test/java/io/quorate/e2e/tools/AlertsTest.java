@@ -29,24 +29,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The chart's alerts and dashboard, as Prometheus takes them. */
+/** Tests the chart's alert rules and dashboard with a real Prometheus. */
 @OnCluster
 @Tag(PrometheusPrebuild.TAG)
 class AlertsTest {
 
     private static final Path CHART = Path.of("../charts/quorate/monitoring");
     private static final Path RULES = CHART.resolve("rules.yaml");
-    /** What Prometheus adds to all that it scrapes. */
-    private static final Set<String> ADDED = Set.of("namespace", "pod");
+    /** The labels that Prometheus adds to every scraped series. */
+    private static final Set<String> TARGET_LABELS = Set.of("namespace", "pod");
 
     @Test
-    void each_alert_fires_in_its_situation_and_not_in_the_next() {
+    void the_alert_rules_pass_their_promtool_tests() {
         assertThat(Prometheus.promtool("check", "rules", "--lint-fatal", RULES.toString())).contains("SUCCESS");
         assertThat(Prometheus.promtool("test", "rules", Prometheus.SITUATIONS.toString())).contains("SUCCESS");
     }
 
     @Test
-    void rules_and_dashboard_ask_for_nothing_that_the_operator_does_not_tell(@TempDir Path dir) throws IOException {
+    void rules_and_dashboard_use_only_metrics_and_labels_that_the_operator_exposes(@TempDir Path dir) throws IOException {
         try (var prometheus = Prometheus.start(dir, RULES, Ports.choose().api())) {
             assertThat(Stream.concat(expressions(RULES), expressions(CHART.resolve("dashboard.json"))).toList())
                     .hasSizeGreaterThan(20)
@@ -55,16 +55,16 @@ class AlertsTest {
     }
 
     @Test
-    void a_lost_node_that_nobody_can_fence_calls_a_person(Scene scene, @TempDir Path dir) throws IOException {
+    void a_lost_node_that_cannot_be_fenced_fires_the_stalled_alert(Scene scene, @TempDir Path dir) throws IOException {
         var port = Ports.choose().api();
-        try (var line = new Line(scene.plane());
-                var _ = operator(scene, line, port);
-                var prometheus = Prometheus.start(dir, atOnce(dir), port)) {
-            awaitCalm(scene, prometheus);
+        try (var proxy = new Line(scene.plane());
+                var _ = operator(scene, proxy, port);
+                var prometheus = Prometheus.start(dir, rulesWithoutDelay(dir), port)) {
+            awaitSteadyState(scene, prometheus);
 
             scene.node(1).crash();
 
-            scene.until("a person is called", s -> prometheus.alerts().contains("QuorateGroupStalled "
+            scene.until("QuorateGroupStalled fires", s -> prometheus.alerts().contains("QuorateGroupStalled "
                     + s.namespace() + "/db"));
             assertThat(Metrics.toldOn(port).labels().entrySet()).filteredOn(e -> e.getKey().startsWith("quorate_"))
                     .hasSizeGreaterThan(5).isSubsetOf(Metrics.known().labels().entrySet());
@@ -72,39 +72,39 @@ class AlertsTest {
     }
 
     @Test
-    void an_operator_that_does_not_reach_the_api_server_is_told_of(Scene scene, @TempDir Path dir)
+    void an_operator_that_cannot_reach_the_api_server_fires_alerts(Scene scene, @TempDir Path dir)
             throws IOException {
         var port = Ports.choose().api();
-        try (var line = new Line(scene.plane());
-                var _ = operator(scene, line, port);
-                var prometheus = Prometheus.start(dir, atOnce(dir), port)) {
-            awaitCalm(scene, prometheus);
+        try (var proxy = new Line(scene.plane());
+                var _ = operator(scene, proxy, port);
+                var prometheus = Prometheus.start(dir, rulesWithoutDelay(dir), port)) {
+            awaitSteadyState(scene, prometheus);
 
-            line.be(Line.State.CUT);
+            proxy.be(Line.State.CUT);
 
-            scene.until("nobody leads, and it is blind", s -> prometheus.alerts()
+            scene.until("QuorateNoLeader and QuorateOperatorBlind fire", s -> prometheus.alerts()
                     .containsAll(Set.of("QuorateNoLeader /", "QuorateOperatorBlind quorate-system/")));
         }
     }
 
-    private static OperatorProcess operator(Scene scene, Line line, int port) {
+    private static OperatorProcess operator(Scene scene, Line proxy, int port) {
         scene.create(OperatorSetup.LEADER_ELECTION_RBAC, GROUP, STATEFUL_SET);
         var settings = new HashMap<>(OperatorSetup.environment(scene));
         settings.put("QUORATE_HTTP_PORT", Integer.toString(port));
-        settings.put("KUBECONFIG", line.over(scene.plane().serviceAccountKubeconfig(Cluster.INSTALLED, "quorate"))
+        settings.put("KUBECONFIG", proxy.over(scene.plane().serviceAccountKubeconfig(Cluster.INSTALLED, "quorate"))
                 .toString());
         return OperatorProcess.start(scene.plane(), Cluster.INSTALLED, settings);
     }
 
-    /** The rules, with shorter times: these are tested above. */
-    private static Path atOnce(Path dir) throws IOException {
+    /** Writes the rules with shorter delays. The promtool tests cover the real delays. */
+    private static Path rulesWithoutDelay(Path dir) throws IOException {
         return Files.writeString(dir.resolve("rules.yaml"), Files.readString(RULES).replaceAll("for: \\d+m", "for: 0s")
                 .replace("> 60", "> 30"));
     }
 
-    private static void awaitCalm(Scene scene, Prometheus prometheus) {
+    private static void awaitSteadyState(Scene scene, Prometheus prometheus) {
         scene.awaitActive(1);
-        scene.until("only a way to fence is missed", s -> prometheus.alerts()
+        scene.until("only QuorateGroupCannotFailOver fires", s -> prometheus.alerts()
                 .equals(Set.of("QuorateGroupCannotFailOver " + s.namespace() + "/db")));
     }
 
@@ -113,33 +113,33 @@ class AlertsTest {
                 .findValuesAsText("expr").stream().map(e -> e.replace("$__rate_interval", "5m"));
     }
 
-    /** Series, and labels of theirs, that an expression names and nobody tells. */
-    private static Set<String> unknown(JsonNode expression, Metrics told) {
+    /** Returns the metrics and labels that the expression uses and the operator does not expose. */
+    private static Set<String> unknown(JsonNode expression, Metrics exposed) {
         var unknown = new HashSet<String>();
         for (var selector : expression.findParents("matchers")) {
             var name = selector.path("name").asText();
-            var labels = labels(selector, told);
-            if (!told.labels().containsKey(name)) {
+            var labels = labels(selector, exposed);
+            if (!exposed.labels().containsKey(name)) {
                 unknown.add(name);
             }
             selector.path("matchers").findValuesAsText("name").stream()
                     .filter(l -> !l.equals("__name__") && !labels.contains(l)).forEach(unknown::add);
         }
-        Stream.concat(expression.findParents("grouping").stream().map(n -> strangers(n, "/grouping", told)),
-                expression.findParents("matching").stream().map(n -> strangers(n, "/matching/labels", told)))
+        Stream.concat(expression.findParents("grouping").stream().map(n -> unknownLabels(n, "/grouping", exposed)),
+                expression.findParents("matching").stream().map(n -> unknownLabels(n, "/matching/labels", exposed)))
                 .forEach(unknown::addAll);
         return unknown;
     }
 
-    private static List<String> strangers(JsonNode part, String by, Metrics told) {
-        var labels = labels(part, told);
-        return part.at(by).valueStream().map(JsonNode::asText).filter(l -> !labels.contains(l)).toList();
+    private static List<String> unknownLabels(JsonNode part, String pointer, Metrics exposed) {
+        var labels = labels(part, exposed);
+        return part.at(pointer).valueStream().map(JsonNode::asText).filter(l -> !labels.contains(l)).toList();
     }
 
-    /** Of all series that this part of an expression names. */
-    private static Set<String> labels(JsonNode part, Metrics told) {
-        var labels = new HashSet<>(ADDED);
-        part.findParents("matchers").forEach(s -> labels.addAll(told.labels().getOrDefault(s.path("name").asText(),
+    /** Returns the labels of all metrics in this part of an expression. */
+    private static Set<String> labels(JsonNode part, Metrics exposed) {
+        var labels = new HashSet<>(TARGET_LABELS);
+        part.findParents("matchers").forEach(s -> labels.addAll(exposed.labels().getOrDefault(s.path("name").asText(),
                 Set.of())));
         return labels;
     }

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who installs Quorate's objects with a tool that knows nothing of them learns how they are, in each of their states. */
+/** Checks the health that Helm, Flux and Argo CD compute for each of Quorate's kinds, in each of its states. */
 @OnCluster
 class HealthTest {
 
@@ -71,14 +71,14 @@ class HealthTest {
             metadata: {generateName: health-, labels: {quorate.io/operator: nobody}}
             spec: {type: Person, nodeSelector: {matchLabels: {health: none}}}
             """;
-    private static final String NOBODY = "No operator has reconciled this object yet.";
-    private static final String RUNS = "record: {epoch: 1, claim: held n1, instances: [db-0 on n1]}\n";
+    private static final String NOT_RECONCILED = "No operator has reconciled this object yet.";
+    private static final String RUNNING_RECORD = "record: {epoch: 1, claim: held n1, instances: [db-0 on n1]}\n";
 
-    /** What the operator tells of a situation, and how tools see it. */
-    private record State(String what, String given, String kstatus, String argo, String message) {}
+    /** A group's state in the corpus notation, and the health that the tools should compute from its status. */
+    private record State(String name, String given, String kstatus, String argo, String message) {}
 
     @Test
-    void helm_waits_until_a_group_runs_and_until_it_is_stopped(Scene scene, @TempDir Path chart) throws IOException {
+    void helm_wait_returns_when_a_group_is_active_and_when_it_is_stopped(Scene scene, @TempDir Path chart) throws IOException {
         Files.writeString(chart.resolve("Chart.yaml"), "{apiVersion: v2, name: db, version: 1.0.0}");
         Files.copy(Path.of(scene.file(Scene.GROUP + "  run: {{ .Values.run }}\n---\n"
                 + Scene.DEPLOYMENT.replace("  strategy", "  replicas: {{ .Values.replicas }}\n  strategy"))),
@@ -99,38 +99,38 @@ class HealthTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> a_group(ControlPlane plane) {
+    Stream<DynamicTest> group_health(ControlPlane plane) {
         var group = "group: {nodes: [n1, n2, n3]}\n";
         var stopped = "group: {nodes: [n1, n2, n3], run: Stopped}\n";
-        return Stream.concat(Stream.of(unseen(plane, GROUP, ResourceGroup.class, "Progressing")), Stream.of(
-                new State("active", group + RUNS + "pods: {db-0: 'on n1, held, epoch 1, ready'}", "Current", "Healthy",
+        return Stream.concat(Stream.of(unreconciled(plane, GROUP, ResourceGroup.class, "Progressing")), Stream.of(
+                new State("active", group + RUNNING_RECORD + "pods: {db-0: 'on n1, held, epoch 1, ready'}", "Current", "Healthy",
                         "active on n1"),
-                new State("starting", group + RUNS + "pods: {db-0: 'on n1, held, epoch 1'}", "InProgress",
+                new State("starting", group + RUNNING_RECORD + "pods: {db-0: 'on n1, held, epoch 1'}", "InProgress",
                         "Progressing", "db-0 on n1 is not ready"),
                 new State("without a workload", group, "InProgress", "Progressing", "waits for the next pod"),
                 new State("without quorum", group + "nodes: {n2: silent 40s, n3: silent 40s}", "InProgress",
                         "Progressing", "1 of 3 owners online"),
-                new State("being stopped", stopped + RUNS + "pods: {db-0: 'on n1, held, epoch 1, deleted'}",
+                new State("being stopped", stopped + RUNNING_RECORD + "pods: {db-0: 'on n1, held, epoch 1, deleted'}",
                         "InProgress", "Progressing", "is being stopped"),
-                new State("stopped as asked", stopped, "Current", "Healthy", "spec.run is Stopped"),
-                new State("done with its work", group + "workload: 'done: Job db has ended: Complete'", "Current",
+                new State("stopped on request", stopped, "Current", "Healthy", "spec.run is Stopped"),
+                new State("completed", group + "workload: 'done: Job db has ended: Complete'", "Current",
                         "Healthy", "Job db has ended: Complete"),
-                new State("active with a part that has finished its work", """
+                new State("active with a completed resource", """
                         group: {nodes: [n1, n2, n3], resources: [main, cron after main]}
                         record: {epoch: 1, claim: held n1, instances: [db-0 on n1]}
                         pods: {db-0: 'on n1, held, epoch 1, ready'}
                         workloads: {cron: 'done: Job cron-1 has ended: Complete'}
                         """, "Current", "Healthy", "active on n1"),
-                new State("told to run no replica", group + "workload: 'idle: Deployment db: spec.replicas is 0'",
+                new State("scaled to zero", group + "workload: 'idle: Deployment db: spec.replicas is 0'",
                         "Current", "Healthy", "spec.replicas is 0"),
-                new State("paused where nothing runs", "group: {nodes: [n1, n2, n3], run: Paused}", "InProgress",
+                new State("paused without a running instance", "group: {nodes: [n1, n2, n3], run: Paused}", "InProgress",
                         "Suspended", "spec.run is Paused"),
-                new State("in need of a person", group + "nodes: {n1: silent 40s}\n"
-                        + RUNS + "pods: {db-0: 'on n1, held, epoch 1, deleted'}", "Failed", "Degraded",
+                new State("waiting for manual action", group + "nodes: {n1: silent 40s}\n"
+                        + RUNNING_RECORD + "pods: {db-0: 'on n1, held, epoch 1, deleted'}", "Failed", "Degraded",
                         "db-0 may still run on n1"))
-                .map(state -> DynamicTest.dynamicTest(state.what(), () -> {
+                .map(state -> DynamicTest.dynamicTest(state.name(), () -> {
                     var report = Report.of(Situation.of(Given.of(state.given())));
-                    assertThat(told(plane, GROUP, ResourceGroup.class, (reporter, g) -> reporter.tell(report,
+                    assertThat(healthAfterReport(plane, GROUP, ResourceGroup.class, (reporter, g) -> reporter.tell(report,
                             new Observation(g, Given.of(state.given()), Optional.empty(), Optional.empty(), Map.of(),
                                     List.of()))))
                             .returns(state.kstatus(), Health::kstatus).returns(state.argo(), Health::argo)
@@ -139,29 +139,29 @@ class HealthTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> a_group_that_cannot_be_read(ControlPlane plane) {
+    Stream<DynamicTest> unreadable_group_health(ControlPlane plane) {
         return Stream.of(DynamicTest.dynamicTest("by this version", () -> assertThat(
-                told(plane, GROUP, ResourceGroup.class, (reporter, g) -> reporter.unreadable(g, "spec.run: Later")))
+                healthAfterReport(plane, GROUP, ResourceGroup.class, (reporter, g) -> reporter.unreadable(g, "spec.run: Later")))
                 .returns("Failed", Health::kstatus).returns("Degraded", Health::argo)));
     }
 
     @TestFactory
-    Stream<DynamicTest> a_request_to_move(ControlPlane plane) {
-        return Stream.concat(Stream.of(unseen(plane, RELOCATION, Relocation.class, "")),
+    Stream<DynamicTest> relocation_health(ControlPlane plane) {
+        return Stream.concat(Stream.of(unreconciled(plane, RELOCATION, Relocation.class, "")),
                 Map.of(Phase.REFUSED, "Failed", Phase.WAITING, "InProgress", Phase.STAYING, "Current", Phase.EXPIRED,
                         "Failed", Phase.COMPLETED, "Current").entrySet().stream()
                         .map(phase -> DynamicTest.dynamicTest(phase.getKey().name(), () -> assertThat(
-                                told(plane, RELOCATION, Relocation.class,
+                                healthAfterReport(plane, RELOCATION, Relocation.class,
                                         (reporter, r) -> reporter.tell(r, phase.getKey(), "why")).kstatus())
                                 .isEqualTo(phase.getValue()))));
     }
 
     @TestFactory
-    Stream<DynamicTest> a_fence(ControlPlane plane) {
-        return Stream.concat(Stream.of(unseen(plane, FENCE, NodeFence.class, "")),
+    Stream<DynamicTest> fence_health(ControlPlane plane) {
+        return Stream.concat(Stream.of(unreconciled(plane, FENCE, NodeFence.class, "")),
                 Stream.concat(Stream.of(Optional.<Verdict>empty()), Stream.of(Verdict.values()).map(Optional::of))
-                        .map(verdict -> DynamicTest.dynamicTest(verdict.map(Verdict::name).orElse("under way"),
-                                () -> assertThat(seen(plane, FENCE, NodeFence.class, (operator, f) -> {
+                        .map(verdict -> DynamicTest.dynamicTest(verdict.map(Verdict::name).orElse("in progress"),
+                                () -> assertThat(healthAfter(plane, FENCE, NodeFence.class, (operator, f) -> {
                                     f.setStatus(FenceView.of(new FencePlan(List.of(), verdict, false, "why"), f,
                                             Optional.empty(), Instant.now()));
                                     operator.resource(f).updateStatus();
@@ -170,39 +170,39 @@ class HealthTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> a_fencing_method(ControlPlane plane) {
-        return Stream.concat(Stream.of(unseen(plane, METHOD, FencingMethod.class, "Progressing")),
+    Stream<DynamicTest> fencing_method_health(ControlPlane plane) {
+        return Stream.concat(Stream.of(unreconciled(plane, METHOD, FencingMethod.class, "Progressing")),
                 Map.of("Current Healthy", Optional.<Refusal>empty(), "InProgress Progressing",
                         Optional.of(Refusal.of("Fence", "TemplateMissing", "create it"))).entrySet().stream()
-                        .map(trouble -> DynamicTest.dynamicTest(trouble.getKey(),
-                                () -> assertThat(seen(plane, METHOD, FencingMethod.class, (operator, m) -> {
-                                    m.setStatus(MethodView.of(m, 0, trouble.getValue(), "", Instant.now()));
+                        .map(refusal -> DynamicTest.dynamicTest(refusal.getKey(),
+                                () -> assertThat(healthAfter(plane, METHOD, FencingMethod.class, (operator, m) -> {
+                                    m.setStatus(MethodView.of(m, 0, refusal.getValue(), "", Instant.now()));
                                     operator.resource(m).updateStatus();
-                                })).returns(trouble.getKey(), h -> h.kstatus() + " " + h.argo()))));
+                                })).returns(refusal.getKey(), h -> h.kstatus() + " " + h.argo()))));
     }
 
-    private static <T extends HasMetadata> DynamicTest unseen(ControlPlane plane, String manifest, Class<T> kind,
+    private static <T extends HasMetadata> DynamicTest unreconciled(ControlPlane plane, String manifest, Class<T> kind,
             String argo) {
-        return DynamicTest.dynamicTest("at which nobody has looked", () -> assertThat(
-                seen(plane, manifest, kind, (operator, object) -> {})).returns("InProgress", Health::kstatus)
-                .returns(argo, Health::argo).satisfies(h -> assertThat(h.message()).startsWith(NOBODY)));
+        return DynamicTest.dynamicTest("not yet reconciled", () -> assertThat(
+                healthAfter(plane, manifest, kind, (operator, object) -> {})).returns("InProgress", Health::kstatus)
+                .returns(argo, Health::argo).satisfies(h -> assertThat(h.message()).startsWith(NOT_RECONCILED)));
     }
 
-    private static <T extends HasMetadata> Health told(ControlPlane plane, String manifest, Class<T> kind,
-            BiConsumer<Reporter, T> words) {
-        return seen(plane, manifest, kind, (operator, object) -> {
+    private static <T extends HasMetadata> Health healthAfterReport(ControlPlane plane, String manifest, Class<T> kind,
+            BiConsumer<Reporter, T> report) {
+        return healthAfter(plane, manifest, kind, (operator, object) -> {
             var api = new KubernetesApi(operator, Cluster.INSTALLED);
-            words.accept(new Reporter(api, Clock.systemUTC(), new Events(api, Clock.systemUTC())), object);
+            report.accept(new Reporter(api, Clock.systemUTC(), new Events(api, Clock.systemUTC())), object);
         });
     }
 
-    /** An object as the API server gives it after this. */
-    private static <T extends HasMetadata> Health seen(ControlPlane plane, String manifest, Class<T> kind,
-            BiConsumer<KubernetesClient, T> then) {
+    /** Creates the object, applies the update as the operator, and returns the health of the stored object. */
+    private static <T extends HasMetadata> Health healthAfter(ControlPlane plane, String manifest, Class<T> kind,
+            BiConsumer<KubernetesClient, T> update) {
         var object = plane.client().resource(
                 plane.client().resource(Objects.requireNonNull(Serialization.unmarshal(manifest, kind))).create());
         try (var operator = plane.clientFor(plane.serviceAccountKubeconfig(Cluster.INSTALLED, "quorate"))) {
-            then.accept(operator, object.get());
+            update.accept(operator, object.get());
             return Health.of(object.get());
         } finally {
             object.delete();

@@ -23,24 +23,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the chart makes for prometheus-operator and Grafana. */
+/** Tests the objects that the chart renders for prometheus-operator and Grafana. */
 @OnCluster
 class MonitoringTest {
 
     private static final Path CHART = Path.of("../charts/quorate");
 
     @Test
-    void unless_it_is_asked_for_nothing_needs_the_kinds_of_prometheus_operator(ControlPlane plane) {
-        assertThat(made(plane)).isNotEmpty()
+    void no_monitoring_objects_are_rendered_by_default(ControlPlane plane) {
+        assertThat(render(plane)).isNotEmpty()
                 .noneMatch(m -> m.getApiVersion().startsWith("monitoring") || name(m).equals("quorate-dashboard"));
     }
 
     @Test
-    void the_pod_monitor_finds_the_operators_and_their_port(ControlPlane plane) {
-        var made = made(plane, "--set", "monitoring.enabled=true,monitoring.labels.release=prometheus");
+    void the_pod_monitor_selects_the_operator_pods_and_their_port(ControlPlane plane) {
+        var objects = render(plane, "--set", "monitoring.enabled=true,monitoring.labels.release=prometheus");
 
-        var monitor = one(made, "PodMonitor");
-        var pod = one(made, "Deployment").at("/spec/template");
+        var monitor = one(objects, "PodMonitor");
+        var pod = one(objects, "Deployment").at("/spec/template");
         assertThat(monitor.at("/metadata/labels/release").asText()).isEqualTo("prometheus");
         assertThat(monitor.at("/spec/selector/matchLabels").properties()).isNotEmpty()
                 .isSubsetOf(pod.at("/metadata/labels").properties());
@@ -49,32 +49,32 @@ class MonitoringTest {
     }
 
     @Test
-    void the_rules_are_those_of_the_file_and_lead_to_the_runbook_of_the_house(ControlPlane plane) throws IOException {
-        var made = made(plane, "--set", "monitoring.enabled=true,monitoring.runbook=https://wiki/quorate");
+    void the_prometheus_rule_matches_the_rules_file_and_links_to_the_configured_runbook(ControlPlane plane) throws IOException {
+        var objects = render(plane, "--set", "monitoring.enabled=true,monitoring.runbook=https://wiki/quorate");
 
         var file = Files.readString(CHART.resolve("monitoring/rules.yaml"));
-        assertThat(one(made, "PrometheusRule").path("spec"))
+        assertThat(one(objects, "PrometheusRule").path("spec"))
                 .isEqualTo(json(file.replace("docs/runbook.md#", "https://wiki/quorate#")));
     }
 
     @Test
-    void grafana_gets_the_dashboard_of_the_file(ControlPlane plane) throws IOException {
-        var made = made(plane, "--set", "monitoring.dashboard=true");
+    void the_dashboard_config_map_matches_the_dashboard_file(ControlPlane plane) throws IOException {
+        var objects = render(plane, "--set", "monitoring.dashboard=true");
 
         var file = Files.readString(CHART.resolve("monitoring/dashboard.json"));
-        assertThat(made).filteredOn(m -> name(m).equals("quorate-dashboard")).singleElement().satisfies(m -> {
+        assertThat(objects).filteredOn(m -> name(m).equals("quorate-dashboard")).singleElement().satisfies(m -> {
             assertThat(m.getMetadata().getLabels()).containsEntry("grafana_dashboard", "1");
             assertThat(json(Serialization.asJson(m)).at("/data/quorate.json").asText().strip()).isEqualTo(file.strip());
         });
     }
 
     @Test
-    void a_release_from_before_these_values_may_reuse_its_own(ControlPlane plane) {
+    void values_reused_from_a_release_without_monitoring_settings_get_the_defaults(ControlPlane plane) {
         var absent = Stream.of("interval", "labels", "runbook", "dashboard").map(v -> ",monitoring." + v + "=null")
                 .collect(Collectors.joining());
 
-        assertThat(made(plane, "--set", "monitoring.enabled=true" + absent))
-                .isEqualTo(made(plane, "--set", "monitoring.enabled=true"));
+        assertThat(render(plane, "--set", "monitoring.enabled=true" + absent))
+                .isEqualTo(render(plane, "--set", "monitoring.enabled=true"));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -82,20 +82,20 @@ class MonitoringTest {
             "interval=soon | monitoring.interval: \"soon\" is out of range; it must be from 1s to 120s",
             "interval=5m | monitoring.interval: \"5m\" is out of range; it must be from 1s to 120s",
             "label.release=x | additional properties 'label' not allowed"})
-    void a_wrong_value_is_refused(String value, String told, ControlPlane plane) {
-        assertThatThrownBy(() -> made(plane, "--set", "monitoring.enabled=true,monitoring." + value))
-                .isInstanceOf(CommandFailed.class).hasMessageContaining(told);
+    void an_invalid_value_is_rejected(String value, String message, ControlPlane plane) {
+        assertThatThrownBy(() -> render(plane, "--set", "monitoring.enabled=true,monitoring." + value))
+                .isInstanceOf(CommandFailed.class).hasMessageContaining(message);
     }
 
-    private static List<HasMetadata> made(ControlPlane plane, String... values) {
+    private static List<HasMetadata> render(ControlPlane plane, String... values) {
         var text = HelmChart.template(plane, values);
         return plane.client().load(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))).items();
     }
 
     private static String name(HasMetadata object) { return object.getMetadata().getName(); }
 
-    private static JsonNode one(List<HasMetadata> made, String kind) {
-        var found = made.stream().filter(m -> m.getKind().equals(kind)).toList();
+    private static JsonNode one(List<HasMetadata> objects, String kind) {
+        var found = objects.stream().filter(m -> m.getKind().equals(kind)).toList();
         return json(Serialization.asJson(assertThat(found).singleElement().actual()));
     }
 
