@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 public final class Bench implements DemoStory {
 
     /** The benchmarks, named as on the command line. */
-    enum Subject {
+    enum Scenario {
         FAILOVER, LOSS, SCALE
     }
 
@@ -27,14 +27,14 @@ public final class Bench implements DemoStory {
      * @param nodes the final number of nodes in the cluster
      * @param groups the number of groups that exist at the same time
      */
-    public record Size(Subject subject, int nodes, int groups) {
+    public record Size(Scenario scenario, int nodes, int groups) {
 
         private static final Pattern ARGUMENT = Pattern.compile("(failover|loss|scale)=(\\d+),(\\d+)");
 
         /** Parses the first argument of the form {@code SCENARIO=NODES,GROUPS}, if there is one. */
-        public static Optional<Size> asked(List<String> arguments) {
+        public static Optional<Size> parse(List<String> arguments) {
             return arguments.stream().map(ARGUMENT::matcher).filter(Matcher::matches).findFirst()
-                    .map(m -> new Size(Subject.valueOf(m.group(1).toUpperCase(Locale.ROOT)),
+                    .map(m -> new Size(Scenario.valueOf(m.group(1).toUpperCase(Locale.ROOT)),
                             Integer.parseInt(m.group(2)), Integer.parseInt(m.group(3))));
         }
     }
@@ -50,16 +50,16 @@ public final class Bench implements DemoStory {
         this.timeline = timeline;
         check = new Check(timeline, () -> {}, Duration.ofMinutes(30));
         timeline.does("Install Quorate and start the operator");
-        cluster = new BenchCluster(plane, chart, switch (size.subject()) {
-            case FAILOVER -> FailoverCost.lost(size.nodes());
-            case LOSS -> List.of(LossCost.LOST);
+        cluster = new BenchCluster(plane, chart, switch (size.scenario()) {
+            case FAILOVER -> FailoverCost.nodesToCrash(size.nodes());
+            case LOSS -> List.of(LossCost.LOST_NODE);
             case SCALE -> List.of();
         });
     }
 
     @Override
     public List<String> play() {
-        rows.addAll(switch (size.subject()) {
+        rows.addAll(switch (size.scenario()) {
             case FAILOVER -> new FailoverCost(cluster, check, timeline).rows(size.nodes());
             case LOSS -> new LossCost(cluster, check, timeline).rows(size.nodes(), size.groups());
             case SCALE -> new ScaleCost(cluster, check, timeline).rows(size.nodes(), size.groups());

@@ -136,7 +136,7 @@ final class BenchCluster implements AutoCloseable {
                 .inNamespace(namespace).create();
     }
 
-    boolean plainIsReady(String name) {
+    boolean isPlainReady(String name) {
         return Objects.equals(1,
                 client().apps().statefulSets().inNamespace(PLAIN_NAMESPACE).withName(name).get().getStatus().getReadyReplicas());
     }
@@ -168,7 +168,7 @@ final class BenchCluster implements AutoCloseable {
     }
 
     /** Waits until the operator has sent no API request for a few seconds, and returns its request counts. */
-    Requests atRest() {
+    Requests awaitIdle() {
         var last = new AtomicReference<>(metrics.requests());
         Awaitility.await("the operator is idle").atMost(TIMEOUT).pollInterval(QUIET_PERIOD)
                 .until(() -> last.getAndSet(metrics.requests()).equals(last.get()));

@@ -27,7 +27,7 @@ final class FailoverCost {
     }
 
     /** Returns the names of the nodes to crash: one for each cluster size up to {@code nodes}. */
-    static List<String> lost(int nodes) {
+    static List<String> nodesToCrash(int nodes) {
         return sizes(nodes).stream().map(FailoverCost::nodeToCrash).toList();
     }
 
@@ -42,8 +42,8 @@ final class FailoverCost {
                 "| nodes in the cluster | requests to start the group | requests in one idle minute | requests for the failover | of these, writes | events | ready after the last heartbeat |",
                 "|---|---|---|---|---|---|---|"));
         cluster.grow(SIZES.getFirst());
-        var plain = new PlainWorkloads(cluster, check, lost(nodes).getFirst());
-        plain.begin();
+        var plain = new PlainWorkloads(cluster, check, nodesToCrash(nodes).getFirst());
+        plain.start();
         for (var size : sizes(nodes)) {
             rows.add(row(size, plain));
         }
@@ -57,18 +57,18 @@ final class FailoverCost {
         var group = "g" + nodes;
         timeline.does("Add nodes until the cluster has " + nodes);
         cluster.grow(nodes);
-        var before = cluster.atRest();
+        var before = cluster.awaitIdle();
         timeline.does("Create group " + group);
         cluster.createGroup(group, firstOwner, cluster.node(0), cluster.node(1));
         awaitActive(group, firstOwner);
-        var started = cluster.atRest();
+        var started = cluster.awaitIdle();
         LockSupport.parkNanos(IDLE_PERIOD.toNanos());
         var afterIdle = cluster.metrics().requests();
         timeline.does("Kill the process of " + firstOwner);
         cluster.crash(firstOwner);
         plain.crashed(firstOwner);
         awaitActive(group, cluster.node(0));
-        var failover = cluster.atRest().since(afterIdle);
+        var failover = cluster.awaitIdle().since(afterIdle);
         return "| %d | %d | %d | %d | %d | %d | %s |".formatted(nodes, started.since(before).all(),
                 afterIdle.since(started).all(), failover.all(), failover.writes(), failover.events(),
                 cluster.groups().lastMove(group).total());

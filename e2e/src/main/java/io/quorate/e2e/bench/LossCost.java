@@ -15,7 +15,7 @@ import java.util.Objects;
 /** Measures the failover of many groups that lose the same node. */
 final class LossCost {
 
-    static final String LOST = "lost";
+    static final String LOST_NODE = "lost";
 
     private final BenchCluster cluster;
     private final Check check;
@@ -31,15 +31,15 @@ final class LossCost {
         timeline.does("Add %d nodes, and create %d groups on one of them".formatted(nodes, groups));
         cluster.grow(nodes);
         var others = nodes - 1;
-        Parallel.each(0, groups, i -> cluster.createGroup("g%04d".formatted(i), LOST,
+        Parallel.each(0, groups, i -> cluster.createGroup("g%04d".formatted(i), LOST_NODE,
                 cluster.node(2 * i % others), cluster.node((2 * i + 1) % others)));
         awaitAllActive("All groups are active on that node", groups, true);
         cluster.awaitRenewals(check);
-        var before = cluster.atRest();
+        var before = cluster.awaitIdle();
         timeline.does("Kill the process of that node");
-        cluster.crash(LOST);
+        cluster.crash(LOST_NODE);
         awaitAllActive("All groups are active on other nodes", groups, false);
-        var requests = cluster.atRest().since(before);
+        var requests = cluster.awaitIdle().since(before);
         var fencedAt = cluster.client().resources(NodeFence.class).list().getItems().stream()
                 .flatMap(f -> f.getStatus().attempts().stream()).map(FenceAttempt::completionTime)
                 .filter(Objects::nonNull)
@@ -58,7 +58,7 @@ final class LossCost {
     private void awaitAllActive(String description, int groups, boolean onLostNode) {
         check.becomes(description, () -> {
             var active = cluster.groups().all().stream().filter(Table::ready)
-                    .filter(g -> LOST.equals(g.getStatus().activeNode()) == onLostNode).count();
+                    .filter(g -> LOST_NODE.equals(g.getStatus().activeNode()) == onLostNode).count();
             return active == groups ? "" : active + " groups are active; ";
         });
     }

@@ -45,7 +45,7 @@ final class PlainWorkloads {
         this.initialNode = initialNode;
     }
 
-    void begin() {
+    void start() {
         KINDS.forEach(kind -> cluster.create(WORKLOAD.formatted(kind, initialNode)));
         check.becomes("A Deployment and a StatefulSet without Quorate run on " + initialNode,
                 () -> KINDS.stream().map(k -> differs(k, nodes(k), List.of(initialNode))).reduce("", String::concat));

@@ -31,13 +31,13 @@ final class ScaleCost {
         timeline.does("Add " + nodes + " nodes");
         cluster.grow(nodes);
         var plain = plain(groups);
-        var before = cluster.atRest();
+        var before = cluster.awaitIdle();
         timeline.does("Create " + groups + " groups");
         var created = Instant.now();
         Parallel.each(0, groups, i -> cluster.createGroup(name(i),
                 cluster.node(i % nodes), cluster.node((i + 1) % nodes), cluster.node((i + 2) % nodes)));
         var applied = since(created);
-        check.becomes("All groups are active", () -> missing(cluster.metrics().ready(), groups));
+        check.becomes("All groups are active", () -> missing(cluster.metrics().readyGroups(), groups));
         var active = since(created);
         LockSupport.parkNanos(SETTLE_TIME.toNanos());
         // With this many groups, some periodic reconciliation is always due, so the requests never stop.
@@ -67,7 +67,7 @@ final class ScaleCost {
         Parallel.each(0, number, i -> cluster.createPlain(name(i)));
         var next = new AtomicInteger();
         check.becomes("All StatefulSets are ready", () -> {
-            while (next.get() < number && cluster.plainIsReady(name(next.get()))) {
+            while (next.get() < number && cluster.isPlainReady(name(next.get()))) {
                 next.incrementAndGet();
             }
             return missing(next.get(), number);

@@ -47,7 +47,7 @@ public final class Demo {
         this.err = err;
         keep = words.contains("--keep");
         real = words.contains("--real-nodes");
-        bench = Bench.Size.asked(words);
+        bench = Bench.Size.parse(words);
     }
 
     /** Plays, and ends the process with the exit code. */

@@ -147,7 +147,7 @@ public final class ThreeRealNodes implements DemoStory {
 
     /** The operator runs beside the cluster, and agents reach it there. */
     private void install() {
-        var image = OperatorImage.make(programs, plane.dir());
+        var image = OperatorImage.build(programs, plane.dir());
         nodes.parallelStream().forEach(node -> node.load(image));
         var host = URI.create(plane.url()).getHost();
         var port = String.valueOf(Ports.choose().api());

@@ -42,7 +42,7 @@ public final class KwokFleet implements AutoCloseable {
     public void grow(int nodes) {
         Parallel.each(size, nodes,
                 i -> new Registration(node(i), Map.of(LABEL, name, "kubernetes.io/hostname", node(i)),
-                        UUID.randomUUID().toString(), UUID.randomUUID().toString()).make(plane.kubelets()));
+                        UUID.randomUUID().toString(), UUID.randomUUID().toString()).register(plane.kubelets()));
         size = Math.max(size, nodes);
         Awaitility.await(size + " nodes are Ready").atMost(READY_TIMEOUT).pollInterval(Duration.ofSeconds(2)).ignoreExceptions()
                 .until(() -> plane.client().nodes().withLabel(LABEL, name).list().getItems().stream()

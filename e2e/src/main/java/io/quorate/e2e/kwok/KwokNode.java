@@ -120,7 +120,7 @@ public final class KwokNode implements AutoCloseable {
         }
         bootId = id;
         var client = plane.kubelets();
-        new Registration(name, labels, bootId, systemUuid).make(client);
+        new Registration(name, labels, bootId, systemUuid).register(client);
         releaseLease(client);
         var bound = client.pods().inAnyNamespace().withField("spec.nodeName", name).list().getItems();
         ended = bound.stream().filter(pod -> !startsAgain(pod)).map(pod -> pod.getMetadata().getUid())

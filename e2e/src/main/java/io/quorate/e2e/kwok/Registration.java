@@ -18,7 +18,7 @@ record Registration(String node, Map<String, String> labels, String bootId, Stri
 
     private static final PatchContext STRATEGIC = PatchContext.of(PatchType.STRATEGIC_MERGE);
 
-    void make(KubernetesClient client) {
+    void register(KubernetesClient client) {
         if (client.nodes().withName(node).get() == null) {
             client.nodes().resource(new NodeBuilder().withNewMetadata().withName(node).withLabels(labels).endMetadata()
                     .build()).create();

@@ -24,7 +24,7 @@ public final class OperatorImage {
     private OperatorImage() {}
 
     /** Writes the image to the directory as a tar archive that containerd can import, and returns its path. */
-    public static Path make(NodePrograms programs, Path dir) {
+    public static Path build(NodePrograms programs, Path dir) {
         var root = dir.resolve("root");
         var image = dir.resolve("image.tar");
         var runtime = FILES.resolve("runtime");
@@ -35,7 +35,7 @@ public final class OperatorImage {
                 run("cp", "-L", "--parents", library, root.toString());
             }
             run(programs.node().toString(), "image-of", REPOSITORY + ":" + TAG, image.toString(), root.toString(),
-                    "{\"Entrypoint\": %s, \"User\": \"%s\"}".formatted(said("ENTRYPOINT"), said("USER")));
+                    "{\"Entrypoint\": %s, \"User\": \"%s\"}".formatted(dockerfileArgument("ENTRYPOINT"), dockerfileArgument("USER")));
             return image;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -43,7 +43,7 @@ public final class OperatorImage {
     }
 
     /** Returns the argument of the first Dockerfile instruction with this name. */
-    public static String said(String instruction) throws IOException {
+    public static String dockerfileArgument(String instruction) throws IOException {
         return Files.readAllLines(CHECKOUT.resolve("Dockerfile")).stream()
                 .filter(line -> line.startsWith(instruction + " "))
                 .map(line -> line.substring(instruction.length() + 1))

@@ -35,7 +35,7 @@ public record VirtualMachine(Path kernel, Path initrd) {
      *
      * @throws Unmet if QEMU is not installed or the Debian packages are unavailable
      */
-    public static VirtualMachine ready() {
+    public static VirtualMachine prepare() {
         if (NodePrograms.onPath(QEMU).isEmpty()) {
             throw new Unmet("a virtual machine needs " + QEMU + ": install qemu-system-x86");
         }

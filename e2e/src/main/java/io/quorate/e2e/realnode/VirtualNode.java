@@ -103,7 +103,7 @@ public final class VirtualNode implements AutoCloseable {
     private Path monitor() { return files.dir().resolve("monitor.sock"); }
 
     /** Returns whether the guest still has a cgroup for the pod with this UID. */
-    public boolean keeps(String podUid) {
+    public boolean hasCgroupOf(String podUid) {
         try {
             return Files.readString(files.dir().resolve("log/pods")).contains(podUid);
         } catch (IOException e) {

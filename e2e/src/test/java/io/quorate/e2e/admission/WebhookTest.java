@@ -83,8 +83,8 @@ class WebhookTest {
                         .until(() -> !caBundle(client).equals(before) && !rejectsPods(client));
 
                 assertOnlyCaBundleIsWritable(plane);
-                assertThat(webhook.asked().refused()).isEmpty();
-                assertThat(webhook.asked().used()).extracting(Right::what).containsAll(HelmChart.WEBHOOK_RESOURCES);
+                assertThat(webhook.rbacUsage().refused()).isEmpty();
+                assertThat(webhook.rbacUsage().used()).extracting(Right::what).containsAll(HelmChart.WEBHOOK_RESOURCES);
                 upgrade(plane, "admission.gate=Auto");
             }
             await("the policy adds the gate again").atMost(Scene.PATIENCE).until(() -> !rejectsPods(client));

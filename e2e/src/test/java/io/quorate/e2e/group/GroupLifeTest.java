@@ -189,7 +189,7 @@ class GroupLifeTest {
                                 .anyMatch(c -> c.getType().equals("NamespaceDeletionContentFailure")));
         assertThat(scene.awaitReason("Stalled", "FenceNeeded")).contains("db-0 may still run on "
                 + scene.node(1).name());
-        if (ApiVersion.since(scene.plane(), 33)) {
+        if (ApiVersion.isAtLeast(scene.plane(), 33)) {
             // Pods go first, and all else waits for them: the group itself is not deleted yet.
             assertThat(scene.group().getMetadata().getDeletionTimestamp()).isNull();
         }

@@ -48,7 +48,7 @@ class ApplyCrdsTest {
 
         // Kubernetes 1.30 drops selectableFields, which another CRD uses, so only this CRD is compared there.
         assertThat(plane.kubectl("diff", "--server-side", "--force-conflicts", "-f",
-                ApiVersion.since(plane, 31) ? CRDS : CRDS + GROUPS + ".yaml")).isEmpty();
+                ApiVersion.isAtLeast(plane, 31) ? CRDS : CRDS + GROUPS + ".yaml")).isEmpty();
     }
 
     @Test

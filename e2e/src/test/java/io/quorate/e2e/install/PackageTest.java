@@ -79,7 +79,7 @@ class PackageTest {
 
     /** Returns the image's entrypoint with these arguments, in an environment that has only the operator's settings. */
     private static List<String> imageCommand(Scene scene, String... arguments) throws IOException {
-        var entrypoint = OperatorImage.said("ENTRYPOINT").replace("/quorate/", OperatorImage.FILES + "/");
+        var entrypoint = OperatorImage.dockerfileArgument("ENTRYPOINT").replace("/quorate/", OperatorImage.FILES + "/");
         var command = new ArrayList<>(List.of("env", "-i",
                 "KUBECONFIG=" + scene.plane().serviceAccountKubeconfig(Cluster.INSTALLED, "quorate"),
                 "QUORATE_NAMESPACE=" + scene.namespace(), "QUORATE_WATCH_NAMESPACES=" + scene.namespace(),

@@ -38,7 +38,7 @@ class OperatorPodTest {
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
         assumeTrue(Files.exists(OperatorImage.FILES), "The image has not been built: run mvn -DskipTests -pl dist -am package");
         try (var cluster = RealCluster.plain(dir.resolve("plane"))) {
-            cluster.load(programs -> OperatorImage.make(programs, dir));
+            cluster.load(programs -> OperatorImage.build(programs, dir));
             var plane = cluster.plane();
             plane.kubectl("create", "namespace", Cluster.INSTALLED);
             plane.kubectl("label", "namespace", Cluster.INSTALLED, "pod-security.kubernetes.io/enforce=restricted");
@@ -73,7 +73,7 @@ class OperatorPodTest {
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
         assumeTrue(Files.exists(OperatorImage.FILES), "The image has not been built: run mvn -DskipTests -pl dist -am package");
         try (var cluster = RealCluster.plain(dir.resolve("plane")); var _ = agentsService(cluster)) {
-            cluster.load(programs -> OperatorImage.make(programs, dir));
+            cluster.load(programs -> OperatorImage.build(programs, dir));
             var plane = cluster.plane();
             plane.kubectl("create", "namespace", Cluster.INSTALLED);
             plane.kubectl("label", "namespace", Cluster.INSTALLED, "pod-security.kubernetes.io/enforce=privileged");

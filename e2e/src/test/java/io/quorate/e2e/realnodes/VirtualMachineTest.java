@@ -43,7 +43,7 @@ class VirtualMachineTest {
 
     private static VirtualMachine kernel() {
         try {
-            return VirtualMachine.ready();
+            return VirtualMachine.prepare();
         } catch (Unmet e) {
             System.out.println("SKIPPED: VirtualMachineTest: " + e.getMessage());
             return abort(e.getMessage());
@@ -86,7 +86,7 @@ class VirtualMachineTest {
             story.awaitActiveByVotes(2);
             assertThat(story.writes().turns()).containsExactly(before.uid(), story.writes().last().uid());
             machine.linkUp();
-            story.until("the old pod's cgroup is removed", () -> !machine.keeps(before.uid()));
+            story.until("the old pod's cgroup is removed", () -> !machine.hasCgroupOf(before.uid()));
         }
     }
 
@@ -105,7 +105,7 @@ class VirtualMachineTest {
             story.awaitActiveByVotes(2);
             machine.resume();
 
-            story.until("the old pod's cgroup is removed", () -> !machine.keeps(before.uid()));
+            story.until("the old pod's cgroup is removed", () -> !machine.hasCgroupOf(before.uid()));
             System.out.printf("The resumed instance wrote beside its successor for %d ms.%n",
                     story.writes().overlapOf(before.uid()).toMillis());
         }

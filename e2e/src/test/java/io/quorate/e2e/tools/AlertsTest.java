@@ -42,7 +42,7 @@ class AlertsTest {
     @Test
     void the_alert_rules_pass_their_promtool_tests() {
         assertThat(Prometheus.promtool("check", "rules", "--lint-fatal", RULES.toString())).contains("SUCCESS");
-        assertThat(Prometheus.promtool("test", "rules", Prometheus.SITUATIONS.toString())).contains("SUCCESS");
+        assertThat(Prometheus.promtool("test", "rules", Prometheus.RULE_TESTS.toString())).contains("SUCCESS");
     }
 
     @Test
@@ -50,7 +50,7 @@ class AlertsTest {
         try (var prometheus = Prometheus.start(dir, RULES, Ports.choose().api())) {
             assertThat(Stream.concat(expressions(RULES), expressions(CHART.resolve("dashboard.json"))).toList())
                     .hasSizeGreaterThan(20)
-                    .allSatisfy(e -> assertThat(unknown(prometheus.parsed(e), Metrics.known())).isEmpty());
+                    .allSatisfy(e -> assertThat(unknown(prometheus.parse(e), Metrics.known())).isEmpty());
         }
     }
 
@@ -64,9 +64,9 @@ class AlertsTest {
 
             scene.node(1).crash();
 
-            scene.until("QuorateGroupStalled fires", s -> prometheus.alerts().contains("QuorateGroupStalled "
+            scene.until("QuorateGroupStalled fires", s -> prometheus.firingAlerts().contains("QuorateGroupStalled "
                     + s.namespace() + "/db"));
-            assertThat(Metrics.toldOn(port).labels().entrySet()).filteredOn(e -> e.getKey().startsWith("quorate_"))
+            assertThat(Metrics.scrape(port).labels().entrySet()).filteredOn(e -> e.getKey().startsWith("quorate_"))
                     .hasSizeGreaterThan(5).isSubsetOf(Metrics.known().labels().entrySet());
         }
     }
@@ -82,7 +82,7 @@ class AlertsTest {
 
             proxy.be(Line.State.CUT);
 
-            scene.until("QuorateNoLeader and QuorateOperatorBlind fire", s -> prometheus.alerts()
+            scene.until("QuorateNoLeader and QuorateOperatorBlind fire", s -> prometheus.firingAlerts()
                     .containsAll(Set.of("QuorateNoLeader /", "QuorateOperatorBlind quorate-system/")));
         }
     }
@@ -104,7 +104,7 @@ class AlertsTest {
 
     private static void awaitSteadyState(Scene scene, Prometheus prometheus) {
         scene.awaitActive(1);
-        scene.until("only QuorateGroupCannotFailOver fires", s -> prometheus.alerts()
+        scene.until("only QuorateGroupCannotFailOver fires", s -> prometheus.firingAlerts()
                 .equals(Set.of("QuorateGroupCannotFailOver " + s.namespace() + "/db")));
     }
 
