@@ -108,7 +108,8 @@ public final class Observer {
     public Optional<Observation> observe(CachingApi api, String namespace, String name) {
         var found = api.group(namespace, name).filter(g -> g.getSpec() != null);
         if (found.isEmpty()) {
-            podTimes.withTimes(namespace + "/" + name, List.of(), clock.instant(), heartbeats.asking(), api.observedSince());
+            podTimes.withTimes(namespace + "/" + name, List.of(), clock.instant(), heartbeats.asking(),
+                    api.observedSince());
             return Optional.empty();
         }
         var group = found.get();
@@ -190,7 +191,8 @@ public final class Observer {
     }
 
     /** By resource, what makes its pods; where there is none at the moment, what made the last one. */
-    private Map<String, WorkloadReading.Found> made(CachingApi api, Declaration declared, GroupRecord record, List<Pod> pods) {
+    private Map<String, WorkloadReading.Found> made(CachingApi api, Declaration declared, GroupRecord record,
+            List<Pod> pods) {
         var workloads = new WorkloadReading(api);
         return declared.resources().stream().filter(Resource::workload)
                 .collect(Collectors.toMap(Resource::name, r -> {
@@ -266,7 +268,8 @@ public final class Observer {
     }
 
     /** Whether it waits at the gate, and its controller would make another by now: also of another resource. */
-    private boolean stale(WorkloadReading workloads, Pod pod, Declaration declared, Map<String, WorkloadReading.Found> made) {
+    private boolean stale(WorkloadReading workloads, Pod pod, Declaration declared,
+            Map<String, WorkloadReading.Found> made) {
         var labels = pod.getMetadata().getLabels();
         var revision = labels == null ? null : labels.get("controller-revision-hash");
         return revision != null && PodReading.gated(pod) && Optional.ofNullable(made.get(PodReading.resource(pod)))
@@ -305,7 +308,8 @@ public final class Observer {
                 : new Recorded.Unreadable(String.join("; ", unreadable));
     }
 
-    private ObservedNode node(CachingApi api, String name, List<NodeFence> fences, List<FencingMethod> methods, Seen seen,
+    private ObservedNode node(CachingApi api, String name, List<NodeFence> fences, List<FencingMethod> methods,
+            Seen seen,
             RoomReading.Seeker seeker) {
         if (heartbeats.due(name, api.liveReadsSince())) {
             var asked = heartbeats.asking();
@@ -315,7 +319,8 @@ public final class Observer {
         found.ifPresent(n -> seen.nodes.put(name, n));
         var record = record(api, name, seen);
         var room = found.map(n -> seeker.on(n, record)).orElse(ObservedNode.Room.AMPLE);
-        return Nodes.of(name, found, heartbeats, api.observedSince(), fences, methods, remediations.apply(name), record, room);
+        return Nodes.of(name, found, heartbeats, api.observedSince(), fences, methods, remediations.apply(name), record,
+                room);
     }
 
     private Optional<NodeRecord> record(Api api, String node, Seen seen) {

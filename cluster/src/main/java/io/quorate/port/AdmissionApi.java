@@ -5,13 +5,14 @@ import io.fabric8.kubernetes.api.model.storage.CSIDriver;
 import java.util.Optional;
 
 /**
- * By what API servers find the gate's webhook, and what tells whether new pods wait for agents. Reads are consistent; every call may throw {@link ApiException}.
+ * Access to the objects that configure pod admission: the gate's webhook configuration, and the CSIDriver whose annotation says
+ * whether new pods get the agent volume. All reads are live. Every call may throw {@link ApiException}.
  */
 public interface AdmissionApi {
 
     Optional<MutatingWebhookConfiguration> webhook(String name);
 
-    /** Under the resourceVersion that the object carries. */
+    /** Updates the configuration if it still has the given resourceVersion. */
     void update(MutatingWebhookConfiguration webhook);
 
     Optional<CSIDriver> csiDriver(String name);

@@ -2,9 +2,13 @@ package io.quorate.port;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenReviewStatus;
 
-/** Who shows a token. Every call may throw {@link ApiException}. */
+/** Authenticates node agents by their service account tokens. Every call may throw {@link ApiException}. */
 public interface AgentApi {
 
-    /** @param audience that the token has to be for */
+    /**
+     * Submits a TokenReview.
+     *
+     * @param audience the audience that the token must have been issued for
+     */
     TokenReviewStatus review(String token, String audience);
 }

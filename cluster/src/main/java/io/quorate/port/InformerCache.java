@@ -11,23 +11,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the operator's watches have told, without a request: late, and each kind as of another time. Whoever hears of
- * something new looks at it again.
+ * Reads from the operator's informer caches, without API requests. The data may be stale, and each kind lags by a different
+ * amount. Code that acts on it relies on a later watch event to trigger another reconciliation.
  */
 public interface InformerCache {
 
     Optional<ResourceGroup> group(String namespace, String name);
 
-    /** The record of a group, by its own name. */
+    /** Returns a group record by the name of its ConfigMap. */
     Optional<ConfigMap> groupRecord(String namespace, String name);
 
-    /** Pods with the group's label. */
+    /** Lists the pods that have the group's label. */
     List<Pod> pods(String namespace, String group);
 
-    /** What makes pods of a group, by its template, if it is of a kind that is listened to. */
+    /** Returns a workload if its kind is watched and its pod template has a group label. */
     <T extends HasMetadata> Optional<T> workload(Class<T> kind, String namespace, String name);
 
-    /** StatefulSets and Deployments whose next pod will be of a group. */
+    /** Lists the StatefulSets and Deployments whose pod template has this group's label. */
     List<HasMetadata> workloads(String namespace, String group);
 
     Optional<Node> node(String name);

@@ -3,12 +3,12 @@ package io.quorate.port;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Optional;
 
-/** What the replicas alone may know. Reads are consistent; every call may throw {@link ApiException}. */
+/** Access to the Secrets that the operator's replicas share. All reads are live. Every call may throw {@link ApiException}. */
 public interface SecretApi {
 
-    /** One of the operator's own namespace. */
+    /** Returns a Secret from the operator's namespace. */
     Optional<Secret> secret(String name);
 
-    /** Under the resourceVersion that the object carries. */
+    /** Updates the Secret if it still has the given resourceVersion. */
     void update(Secret secret);
 }

@@ -1,5 +1,6 @@
 /**
- * The Kubernetes API as far as the operator needs it: the one way by which it reads and writes. Tests put a model API
- * server in its place.
+ * The interfaces through which the operator reads and writes Kubernetes objects. Package {@code client} implements them
+ * with live requests, package {@code cache} adds caching for the reconciliation of groups, and the simulation substitutes
+ * an in-memory API server.
  */
 package io.quorate.port;

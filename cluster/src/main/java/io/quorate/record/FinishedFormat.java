@@ -6,7 +6,10 @@ import io.quorate.json.Json;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The Jobs that have done their work, as an annotation of the group's record: earlier versions refuse a key that they do not know. */
+/**
+ * Encodes a group's finished Jobs, by resource name, as an annotation of the group record. It is an annotation because older
+ * operator versions reject a record with an unknown data key.
+ */
 final class FinishedFormat {
 
     static final String ANNOTATION = "quorate.io/finished";
@@ -15,7 +18,7 @@ final class FinishedFormat {
 
     static String write(Map<String, String> jobs) { return Json.write(new TreeMap<>(jobs)); }
 
-    /** @throws UnreadableRecord naming the annotation, and what is wrong with it */
+    /** @throws UnreadableRecord with a message that names the annotation and the error */
     static Map<String, String> read(String text) {
         try {
             var jobs = Json.read(text, new TypeReference<Map<String, String>>() {

@@ -36,7 +36,9 @@ public final class GroupRecords {
     }
 
     /** Returns a copy that reads and writes through another API, and shares the parsed records with this one. */
-    public GroupRecords using(Api other) { return new GroupRecords(other, clock, last); }
+    public GroupRecords using(Api other) {
+        return new GroupRecords(other, clock, last);
+    }
 
     /** Name of a group's record. */
     public static String name(String group) { return "quorate-group-" + group; }

@@ -26,7 +26,9 @@ public final class NodeRecords {
     }
 
     /** Returns a copy that reads and writes through another API, and shares the parsed records with this one. */
-    public NodeRecords using(Api other) { return new NodeRecords(other, namespace, last); }
+    public NodeRecords using(Api other) {
+        return new NodeRecords(other, namespace, last);
+    }
 
     /**
      * Reads the node's record. It is as fresh as the reads of this instance's API.

@@ -10,29 +10,36 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A {@link VotingRecord} as an annotation of the group's record: versions that know nothing of votes read the record, too. */
+/**
+ * Encodes a {@link VotingRecord} as an annotation of the group record. It is an annotation so that operator versions without
+ * voting can still read the record.
+ */
 public final class VotingRecordFormat {
 
     public static final String ANNOTATION = "quorate.io/votes";
 
     private VotingRecordFormat() {}
 
-    /** @param licence null if votes do not count any more */
-    record MandateJson(long epoch, VotingConfigJson licence, Set<String> pods) {}
+    /**
+     * The stored form. The component names are JSON keys and must not change.
+     *
+     * @param licence the voting configuration; null if voting has been withdrawn
+     */
+    record VotingRecordJson(long epoch, VotingConfigJson licence, Set<String> pods) {}
 
-    static String write(VotingRecord mandate) {
-        return Json.write(new MandateJson(mandate.epoch(), mandate.config().map(VotingConfigJson::of).orElse(null),
-                new TreeSet<>(mandate.pods())));
+    static String write(VotingRecord voting) {
+        return Json.write(new VotingRecordJson(voting.epoch(), voting.config().map(VotingConfigJson::of).orElse(null),
+                new TreeSet<>(voting.pods())));
     }
 
-    /** @throws UnreadableRecord naming the annotation, and what is wrong with it */
+    /** @throws UnreadableRecord with a message that names the annotation and the error */
     public static VotingRecord read(String text) {
         try {
-            var read = Field.present("votes", Json.read(text, new TypeReference<MandateJson>() {
+            var json = Field.present("votes", Json.read(text, new TypeReference<VotingRecordJson>() {
             }));
-            return new VotingRecord(Field.epoch("epoch", read.epoch()),
-                    Optional.ofNullable(read.licence()).map(VotingConfigJson::toConfig),
-                    Field.present("pods", read.pods()));
+            return new VotingRecord(Field.epoch("epoch", json.epoch()),
+                    Optional.ofNullable(json.licence()).map(VotingConfigJson::toConfig),
+                    Field.present("pods", json.pods()));
         } catch (JsonProcessingException e) {
             throw UnreadableRecord.annotation(ANNOTATION, text, Json.words(e));
         } catch (IllegalArgumentException e) {

@@ -38,7 +38,9 @@ public final class Reporter {
     }
 
     /** Returns a copy that writes the status through another API. */
-    public Reporter using(Api other) { return new Reporter(other, clock, events); }
+    public Reporter using(Api other) {
+        return new Reporter(other, clock, events);
+    }
 
     /**
      * Tells what there is to tell; nothing is written if nothing has changed.

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What groups and fencing methods say of themselves, in numbers. Groups are named only while something is not as it should
- * be.
+ * Exports the status of groups and FencingMethods as gauges. A group has series of its own only while it has a problem, which
+ * keeps the number of series small.
  */
 public final class StatusGauges {
 
@@ -27,46 +27,49 @@ public final class StatusGauges {
     private final MultiGauge methods;
 
     public StatusGauges(MeterRegistry registry) {
-        groups = MultiGauge.builder("quorate.groups").description("Groups, by their condition Ready")
+        groups = MultiGauge.builder("quorate.groups")
+                .description("Number of groups, by the status and reason of their Ready condition.")
                 .register(registry);
         problems = MultiGauge.builder("quorate.group.problem")
-                .description("1 for each condition of a group that is not as wished").register(registry);
+                .description("The value is 1 for each condition of a group that indicates a problem.")
+                .register(registry);
         spare = MultiGauge.builder("quorate.group.spare.owners")
-                .description("How many more owners may be lost before the quorum is; of groups that miss one")
+                .description("Number of additional owners that a group can lose and still have quorum."
+                        + " Reported only while an owner is missing.")
                 .register(registry);
         methods = MultiGauge.builder("quorate.fencing.method.ready")
-                .description("1 if the fencing method could be used now").register(registry);
+                .description("The value is 1 if the FencingMethod is ready, and 0 otherwise.").register(registry);
     }
 
-    /** Replaces what was shown before. */
-    public void update(Collection<ResourceGroup> all, Collection<FencingMethod> fencing) {
-        groups.register(all.stream().map(StatusGauges::state).collect(Collectors.groupingBy(t -> t,
+    /** Replaces all series with those of the given objects. */
+    public void update(Collection<ResourceGroup> allGroups, Collection<FencingMethod> allMethods) {
+        groups.register(allGroups.stream().map(StatusGauges::readinessTags).collect(Collectors.groupingBy(t -> t,
                 Collectors.counting())).entrySet()
                 .stream().<MultiGauge.Row<?>>map(e -> MultiGauge.Row.of(e.getKey(), e.getValue())).toList(), true);
-        problems.register(all.stream().<MultiGauge.Row<?>>flatMap(g -> problems(g).map(c -> MultiGauge.Row
-                .of(named(g).and("condition", c.getType(), "reason", c.getReason()), 1))).toList(), true);
-        spare.register(all.stream().<MultiGauge.Row<?>>flatMap(g -> margin(g).stream()
-                .map(m -> MultiGauge.Row.of(named(g), m))).toList(), true);
-        methods.register(fencing.stream().<MultiGauge.Row<?>>map(m -> MultiGauge.Row
-                .of(Tags.of("method", m.getMetadata().getName()), usable(m) ? 1 : 0)).toList(), true);
+        problems.register(allGroups.stream().<MultiGauge.Row<?>>flatMap(g -> problems(g).map(c -> MultiGauge.Row
+                .of(groupTags(g).and("condition", c.getType(), "reason", c.getReason()), 1))).toList(), true);
+        spare.register(allGroups.stream().<MultiGauge.Row<?>>flatMap(g -> margin(g).stream()
+                .map(m -> MultiGauge.Row.of(groupTags(g), m))).toList(), true);
+        methods.register(allMethods.stream().<MultiGauge.Row<?>>map(m -> MultiGauge.Row
+                .of(Tags.of("method", m.getMetadata().getName()), isReady(m) ? 1 : 0)).toList(), true);
     }
 
-    private static boolean usable(FencingMethod method) {
+    private static boolean isReady(FencingMethod method) {
         return Optional.ofNullable(method.getStatus()).stream().flatMap(s -> s.conditions().stream())
                 .anyMatch(c -> is(c, "Ready", "True"));
     }
 
-    private static Tags state(ResourceGroup group) {
+    private static Tags readinessTags(ResourceGroup group) {
         var ready = conditions(group).filter(c -> c.getType().equals("Ready")).findFirst();
         return Tags.of("ready", ready.map(Condition::getStatus).orElse("Unknown"), "reason",
                 ready.map(Condition::getReason).orElse(""));
     }
 
-    private static Tags named(ResourceGroup group) {
+    private static Tags groupTags(ResourceGroup group) {
         return Tags.of("namespace", group.getMetadata().getNamespace(), "group", group.getMetadata().getName());
     }
 
-    /** A group that does not run has no successor to get ready. */
+    /** Returns the conditions that indicate a problem. ReadyToFailOver counts only for an active group. */
     private static Stream<Condition> problems(ResourceGroup group) {
         var active = conditions(group).anyMatch(c -> is(c, "Active", "True"));
         return conditions(group).filter(c -> switch (c.getType()) {

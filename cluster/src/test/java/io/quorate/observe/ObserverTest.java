@@ -220,7 +220,8 @@ class ObserverTest {
         var cache = new ReconcileCache(nanoTime::get);
         cache.beginLiveAfterEvent();
 
-        var seen = observer.observe(new SharedReads(api, () -> told, nanoTime::get).api(cache), "shop", "db").orElseThrow();
+        var seen = observer.observe(new SharedReads(api, () -> told, nanoTime::get).api(cache), "shop", "db")
+                .orElseThrow();
 
         assertThat(seen.state().node("w1").fences()).extracting(ObservedFence::state)
                 .containsExactly(ObservedFence.State.CONTRADICTED);

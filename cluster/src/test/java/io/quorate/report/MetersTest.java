@@ -24,25 +24,25 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What is counted when a status tells of it for the first time, by whichever operator. */
+/** Failovers and fencing attempts are recordedPhases when a status first shows them as completed, whichever replica writes it. */
 class MetersTest {
 
     private static final Instant LOST = Instant.parse("2026-12-01T03:00:00Z");
     private static final String ATTEMPT = "{method: %s, number: %d, startTime: '2026-12-01T03:00:00Z', result: %s%s}";
-    private static final String ENDED = ", completionTime: '2026-12-01T03:00:10Z'";
+    private static final String COMPLETED = ", completionTime: '2026-12-01T03:00:10Z'";
 
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
     @BeforeEach
-    void listen() { Metrics.addRegistry(registry); }
+    void add_registry() { Metrics.addRegistry(registry); }
 
     @AfterEach
-    void leave() {
+    void remove_registry() {
         Metrics.removeRegistry(registry);
         registry.close();
     }
 
-    /** A failover of 40 s, of which the fence took 15. */
+    /** Returns a failover that took 40 s, including 15 s for fencing. */
     private static Decision failover(long epoch, boolean ready) {
         var times = new Decision.Times(Optional.of(LOST), Optional.of(LOST.plusSeconds(20)),
                 Optional.of(LOST.plusSeconds(20)), Optional.empty());
@@ -57,7 +57,7 @@ class MetersTest {
                 Optional.of(new Recovery(Duration.ofSeconds(30), List.of())), List.of());
     }
 
-    private static ResourceGroup told(String history) {
+    private static ResourceGroup groupWithHistory(String history) {
         return Manifests.read("""
                 apiVersion: quorate.io/v1alpha1
                 kind: ResourceGroup
@@ -67,19 +67,21 @@ class MetersTest {
                 """.formatted(history), ResourceGroup.class);
     }
 
-    private long counted() { return registry.find("quorate.failover").timers().stream().mapToLong(Timer::count).sum(); }
+    private long recordedPhases() {
+        return registry.find("quorate.failover").timers().stream().mapToLong(Timer::count).sum();
+    }
 
     private double seconds(String phase) {
         return registry.get("quorate.failover").tag("phase", phase).timer().totalTime(TimeUnit.SECONDS);
     }
 
     @Test
-    void a_failover_counts_once_it_is_over_and_only_then() {
-        FailoverMeter.count(report(List.of(failover(2, false))), told(""));
+    void a_failover_is_counted_only_when_it_is_completed() {
+        FailoverMeter.count(report(List.of(failover(2, false))), groupWithHistory(""));
 
-        assertThat(counted()).isZero();
+        assertThat(recordedPhases()).isZero();
 
-        FailoverMeter.count(report(List.of(failover(2, true))), told("{epoch: 2, duration: {stop: 15s}}"));
+        FailoverMeter.count(report(List.of(failover(2, true))), groupWithHistory("{epoch: 2, duration: {stop: 15s}}"));
 
         assertThat(seconds("detect")).isEqualTo(20);
         assertThat(seconds("fence")).isEqualTo(15);
@@ -89,32 +91,33 @@ class MetersTest {
     }
 
     @Test
-    void what_a_status_has_told_before_does_not_count_again() {
-        FailoverMeter.count(report(List.of(failover(2, true))), told("{epoch: 2, duration: {total: 40s}}"));
+    void a_failover_that_the_previous_status_showed_as_completed_is_not_counted_again() {
+        FailoverMeter.count(report(List.of(failover(2, true))), groupWithHistory("{epoch: 2, duration: {total: 40s}}"));
 
-        assertThat(counted()).isZero();
+        assertThat(recordedPhases()).isZero();
     }
 
     @Test
-    void what_no_status_shows_any_more_does_not_count_again() {
+    void a_failover_that_has_left_the_status_history_is_not_counted_again() {
         var old = failover(2, true);
-        var since = LongStream.rangeClosed(3, 12).mapToObj(e -> failover(e, false)).toList();
+        var newer = LongStream.rangeClosed(3, 12).mapToObj(e -> failover(e, false)).toList();
 
-        FailoverMeter.count(report(Stream.concat(since.stream(), Stream.of(old))
-                .toList()), told(""));
+        FailoverMeter.count(report(Stream.concat(newer.stream(), Stream.of(old))
+                .toList()), groupWithHistory(""));
 
-        assertThat(counted()).isZero();
+        assertThat(recordedPhases()).isZero();
     }
 
     @Test
-    void each_use_of_a_fencing_method_counts_once_by_how_it_ended() {
-        var runs = fence(ATTEMPT.formatted("ipmi", 1, "Failed", ENDED), ATTEMPT.formatted("ipmi", 2, "Running", ""));
-        var done = fence(ATTEMPT.formatted("ipmi", 1, "Failed", ENDED),
-                ATTEMPT.formatted("ipmi", 2, "Succeeded", ENDED));
+    void each_fencing_attempt_is_counted_once_by_its_result() {
+        var running = fence(ATTEMPT.formatted("ipmi", 1, "Failed", COMPLETED),
+                ATTEMPT.formatted("ipmi", 2, "Running", ""));
+        var done = fence(ATTEMPT.formatted("ipmi", 1, "Failed", COMPLETED),
+                ATTEMPT.formatted("ipmi", 2, "Succeeded", COMPLETED));
 
-        FenceMeter.count(Optional.empty(), runs);
-        FenceMeter.count(Optional.of(runs), runs);
-        FenceMeter.count(Optional.of(runs), done);
+        FenceMeter.count(Optional.empty(), running);
+        FenceMeter.count(Optional.of(running), running);
+        FenceMeter.count(Optional.of(running), done);
 
         assertThat(registry.find("quorate.fence.attempts").tag("method", "ipmi").counters())
                 .extracting(c -> c.getId().getTag("result") + " " + c.count())

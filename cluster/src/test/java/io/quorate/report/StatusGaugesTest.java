@@ -30,12 +30,12 @@ class StatusGaugesTest {
                 .collect(Collectors.joining(", "))), ResourceGroup.class);
     }
 
-    private static ResourceGroup fine(String name) {
+    private static ResourceGroup healthy(String name) {
         return group(name, 3, "Ready True Active", "Quorate True Majority", "Active True InstancesReady",
                 "Stalled False Working", "ReadyToFailOver True SuccessorReady");
     }
 
-    private List<String> shown() {
+    private List<String> series() {
         return registry.getMeters().stream()
                 .map(m -> m.getId().getName() + m.getId().getTags().stream().map(t -> " " + t.getValue())
                         .collect(Collectors.joining()) + " = " + value(m))
@@ -45,45 +45,47 @@ class StatusGaugesTest {
     private static int value(Meter meter) { return (int) meter.measure().iterator().next().getValue(); }
 
     @Test
-    void a_group_is_named_only_while_something_is_wrong_with_it() {
-        gauges.update(List.of(fine("a"), fine("b"), group("db", 2, "Ready False FenceNeeded", "Quorate True Majority",
-                "Active Unknown NodeSilent", "Stalled True FenceNeeded", "ReadyToFailOver False NoMargin")), List.of());
+    void a_group_has_its_own_series_only_while_it_has_a_problem() {
+        gauges.update(
+                List.of(healthy("a"), healthy("b"), group("db", 2, "Ready False FenceNeeded", "Quorate True Majority",
+                        "Active Unknown NodeSilent", "Stalled True FenceNeeded", "ReadyToFailOver False NoMargin")),
+                List.of());
 
-        assertThat(shown()).containsExactly(
+        assertThat(series()).containsExactly(
                 "quorate.group.problem Ready db shop FenceNeeded = 1",
                 "quorate.group.problem Stalled db shop FenceNeeded = 1",
                 "quorate.group.spare.owners db shop = 0",
                 "quorate.groups False FenceNeeded = 1",
                 "quorate.groups True Active = 2");
 
-        gauges.update(List.of(fine("a"), fine("db")), List.of());
+        gauges.update(List.of(healthy("a"), healthy("db")), List.of());
 
-        assertThat(shown()).containsExactly("quorate.groups True Active = 2");
+        assertThat(series()).containsExactly("quorate.groups True Active = 2");
     }
 
     @Test
-    void one_that_was_not_looked_at_yet_is_counted() {
-        var unseen = fine("a");
-        unseen.setStatus(null);
+    void a_group_without_a_status_is_counted_as_unknown() {
+        var withoutStatus = healthy("a");
+        withoutStatus.setStatus(null);
 
-        gauges.update(List.of(unseen), List.of());
+        gauges.update(List.of(withoutStatus), List.of());
 
-        assertThat(shown()).containsExactly("quorate.groups Unknown  = 1");
+        assertThat(series()).containsExactly("quorate.groups Unknown  = 1");
     }
 
     @Test
-    void a_group_that_runs_and_could_not_move_is_a_problem_and_one_that_is_stopped_is_none() {
+    void being_unable_to_fail_over_is_a_problem_only_for_an_active_group() {
         gauges.update(List.of(
                 group("db", 3, "Ready True Active", "Active True InstancesReady", "ReadyToFailOver False NoFencing"),
                 group("off", 3, "Ready True Stopped", "Active False Stopped", "ReadyToFailOver False NotActive")),
                 List.of());
 
-        assertThat(shown()).contains("quorate.group.problem ReadyToFailOver db shop NoFencing = 1")
+        assertThat(series()).contains("quorate.group.problem ReadyToFailOver db shop NoFencing = 1")
                 .noneMatch(s -> s.contains(" off "));
     }
 
     @Test
-    void a_fencing_method_is_usable_once_it_says_so() {
+    void a_fencing_method_is_ready_only_if_its_condition_is_true() {
         var method = """
                 apiVersion: quorate.io/v1alpha1
                 kind: FencingMethod
@@ -95,7 +97,7 @@ class StatusGaugesTest {
                         FencingMethod.class),
                 Manifests.read(method.formatted("new"), FencingMethod.class)));
 
-        assertThat(shown()).containsExactly("quorate.fencing.method.ready ipmi = 1",
+        assertThat(series()).containsExactly("quorate.fencing.method.ready ipmi = 1",
                 "quorate.fencing.method.ready new = 0");
     }
 }

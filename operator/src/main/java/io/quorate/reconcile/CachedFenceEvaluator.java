@@ -26,104 +26,109 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * What the watches have told of a fence. Mostly nothing is to be done about it: another one of its node comes first, somebody
- * carries it out, or it is decided and its node still away. Then nobody is asked but who carries it out.
+ * Plans a NodeFence from the informer caches. Most reconciliations of a fence have nothing to do: another fence of the same
+ * node goes first, an attempt is in progress, or the fence is decided and its node is still down. In these cases the only live
+ * read is that of the attempt in progress, such as its Job. In all other cases the caller must read live.
  */
 final class CachedFenceEvaluator {
 
-    /** After this time a fence is looked at though nothing was heard: a watch may have fallen silent. */
-    private static final Duration UNDECIDED = Duration.ofSeconds(15);
-    private static final Duration DECIDED = Duration.ofMinutes(5);
-    private static final Set<Answer.Kind> AT_IT = EnumSet.of(Answer.Kind.WAITING, Answer.Kind.RUNNING);
+    /** A fence is read live after this time even without an event, because a watch may have stalled. */
+    private static final Duration UNDECIDED_RESYNC_INTERVAL = Duration.ofSeconds(15);
+    private static final Duration DECIDED_RESYNC_INTERVAL = Duration.ofMinutes(5);
+    private static final Set<Answer.Kind> IN_PROGRESS = EnumSet.of(Answer.Kind.WAITING, Answer.Kind.RUNNING);
 
     /**
-     * What follows from what was told.
+     * A plan that was computed from the informer caches.
      *
-     * @param renewal of the node's Lease, as noted with a person's word
+     * @param renewal the renewal of the node's Lease that was recorded with a person's attestation
      */
     record CachedFencePlan(NodeFence fence, FencePlan plan, Optional<String> renewal) {}
 
     private final FenceActor actor;
-    private final FenceReading reading;
+    private final FenceReading reader;
     private final Clock clock;
-    private final Supplier<InformerCache> watched;
-    private final Map<String, Instant> onLiveRead = new ConcurrentHashMap<>();
+    private final Supplier<InformerCache> informers;
+    private final Map<String, Instant> lastLiveRead = new ConcurrentHashMap<>();
 
-    CachedFenceEvaluator(FenceActor actor, FenceReading reading, Clock clock, Supplier<InformerCache> watched) {
+    CachedFenceEvaluator(FenceActor actor, FenceReading reader, Clock clock, Supplier<InformerCache> informers) {
         this.actor = actor;
-        this.reading = reading;
+        this.reader = reader;
         this.clock = clock;
-        this.watched = watched;
+        this.informers = informers;
     }
 
-    /** Methods, and all fences that there are. */
+    /** All FencingMethods and all NodeFences. */
     record FenceContext(List<FencingMethod> methods, List<NodeFence> fences) {}
 
     /**
-     * What was told, for a look at this fence; empty if it has to be asked for: an attempt may be about to begin, which must not
-     * be a second one, or a watch may have fallen silent.
+     * Returns the cached context for a live reconciliation of this fence, or empty if the context must be read live too. That
+     * is the case if an attempt may be about to begin, which must not run beside another one, or if a watch may have stalled.
      */
     Optional<FenceContext> cachedContext(NodeFence fence) {
-        return !isInCache(fence.getMetadata().getName()) || Fences.tried(fence) || !lately(fence)
+        return !isInCache(fence.getMetadata().getName()) || Fences.tried(fence) || !wasReadRecently(fence)
                 ? Optional.empty()
-                : Optional.of(told());
+                : Optional.of(cachedContext());
     }
 
-    private FenceContext told() {
-        return new FenceContext(Unreadable.without(watched.get().fencingMethods()),
-                Unreadable.without(watched.get().nodeFences()));
+    private FenceContext cachedContext() {
+        return new FenceContext(Unreadable.without(informers.get().fencingMethods()),
+                Unreadable.without(informers.get().nodeFences()));
     }
 
-    /** Whether the watch has told of it. */
+    /** Returns whether the informer cache contains the fence. */
     boolean isInCache(String name) {
-        return watched.get().nodeFence(name).isPresent();
+        return informers.get().nodeFence(name).isPresent();
     }
 
-    /** The fence has been looked at. */
-    void onLiveRead(String name) { onLiveRead.put(name, clock.instant()); }
+    /** Notes that the fence has just been reconciled from live reads. */
+    void onLiveRead(String name) {
+        lastLiveRead.put(name, clock.instant());
+    }
 
-    /** It is gone. */
-    void forget(String name) { onLiveRead.remove(name); }
+    /** Drops the state of a deleted fence. */
+    void forget(String name) { lastLiveRead.remove(name); }
 
     /**
-     * How it stands, if nothing is to be done about it but to write that, or that an attempt is to begin: it begins after a
-     * look. Empty if a look is due now.
+     * Returns a plan if it requires at most a status update, or empty if the fence must be read live now. The update may record
+     * a new attempt, but the attempt begins only after a live read. It never records a verdict.
      *
-     * @param waited whether a group waits for it, if that is known
+     * @param awaited whether a group waits for the fence; empty if that is not known yet
      */
-    Optional<CachedFencePlan> evaluate(String name, Optional<Boolean> waited) {
-        return waited.isEmpty()
+    Optional<CachedFencePlan> evaluate(String name, Optional<Boolean> awaited) {
+        return awaited.isEmpty()
                 ? Optional.empty()
-                : watched.get().nodeFence(name).filter(f -> f.getSpec() != null)
-                        .filter(this::lately)
-                        .flatMap(f -> glance(f, waited.get()));
+                : informers.get().nodeFence(name).filter(f -> f.getSpec() != null)
+                        .filter(this::wasReadRecently)
+                        .flatMap(f -> planFromCache(f, awaited.get()));
     }
 
-    /** Not after a jump of the clock either. The first time is as good as a look. */
-    private boolean lately(NodeFence fence) {
+    /** Returns false if a live read is due, or if the clock has jumped back. The first call for a fence counts as a live read. */
+    private boolean wasReadRecently(NodeFence fence) {
         var now = clock.instant();
-        var last = onLiveRead.computeIfAbsent(fence.getMetadata().getName(), _ -> now);
-        return !last.isAfter(now) && last.plus(Fences.undecided(fence) ? UNDECIDED : DECIDED).isAfter(now);
+        var last = lastLiveRead.computeIfAbsent(fence.getMetadata().getName(), _ -> now);
+        return !last.isAfter(now) && last
+                .plus(Fences.undecided(fence) ? UNDECIDED_RESYNC_INTERVAL : DECIDED_RESYNC_INTERVAL).isAfter(now);
     }
 
-    private Optional<CachedFencePlan> glance(NodeFence fence, boolean waited) {
-        var node = watched.get().node(fence.getSpec().node());
-        var told = told();
-        var methods = Fences.selecting(node, told.methods(), List.of(fence));
-        var seen = reading.heard(told.fences(), fence, node, methods, waited);
-        if (seen.open().isPresent()) {
-            seen = seen.with(actor.answer(fence, told.methods(), seen.open().get(), node));
-            if (!AT_IT.contains(seen.answer().kind())) {
+    private Optional<CachedFencePlan> planFromCache(NodeFence fence, boolean awaited) {
+        var node = informers.get().node(fence.getSpec().node());
+        var context = cachedContext();
+        var methods = Fences.selecting(node, context.methods(), List.of(fence));
+        var state = reader.heard(context.fences(), fence, node, methods, awaited);
+        if (state.open().isPresent()) {
+            state = state.with(actor.answer(fence, context.methods(), state.open().get(), node));
+            if (!IN_PROGRESS.contains(state.answer().kind())) {
                 return Optional.empty();
             }
         }
-        var plan = FencePlanner.plan(seen);
-        var renewal = seen.attested().map(Word::renewal);
-        var written = FenceView.of(plan, fence, renewal, clock.instant()).equals(fence.getStatus());
-        // Whether a node that is not silent yet falls silent, only its Lease shows.
-        var unclear = plan.verdict().isEmpty() && seen.node() != Presence.SILENT && !seen.urgent();
-        return unclear || seen.over() || !written && (plan.verdict().isPresent() || seen.open().isPresent())
-                || reading.taint(seen, plan, node, methods) != FenceTaint.NOTHING
+        var plan = FencePlanner.plan(state);
+        var renewal = state.attested().map(Word::renewal);
+        var statusIsCurrent = FenceView.of(plan, fence, renewal, clock.instant()).equals(fence.getStatus());
+        // Only a live read of its Lease shows whether a node has stopped sending heartbeats.
+        var needsLeaseRead = plan.verdict().isEmpty() && state.node() != Presence.SILENT && !state.urgent();
+        return needsLeaseRead || state.over()
+                || !statusIsCurrent && (plan.verdict().isPresent() || state.open().isPresent())
+                || reader.taint(state, plan, node, methods) != FenceTaint.NOTHING
                         ? Optional.empty()
                         : Optional.of(new CachedFencePlan(fence, plan, renewal));
     }

@@ -167,7 +167,8 @@ public final class GroupEvaluator {
 
     private Optional<Decision> decide(CachingApi api, String namespace, String name) {
         return observer.observe(api, namespace, name).map(
-                observation -> new Decision(observation, PLAN_TIMER.record(() -> Planner.plan(observation.state())), api));
+                observation -> new Decision(observation, PLAN_TIMER.record(() -> Planner.plan(observation.state())),
+                        api));
     }
 
     /**
@@ -217,7 +218,9 @@ public final class GroupEvaluator {
 
     private boolean isDue(TrackedGroup group) { return nanoTime.getAsLong() - group.requeueAt >= 0; }
 
-    private static boolean isReady(Plan plan) { return plan.report().condition("Ready").answer() == Report.Answer.TRUE; }
+    private static boolean isReady(Plan plan) {
+        return plan.report().condition("Ready").answer() == Report.Answer.TRUE;
+    }
 
     /** Returns whether a live pass is in progress that the next {@link #evaluate} continues. */
     public boolean isInLivePass(String namespace, String name) {

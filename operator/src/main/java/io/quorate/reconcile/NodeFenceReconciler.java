@@ -69,7 +69,7 @@ public final class NodeFenceReconciler implements Reconciler<NodeFence> {
     private final Events events;
     private final Clock clock;
     private final String namespace;
-    private final CachedFenceEvaluator glances;
+    private final CachedFenceEvaluator cachedFences;
     /** In place of a group, while none has said whether it waits. */
     private static final String NOBODY = "";
     /** Answers of those who have done something, or may have. */
@@ -88,7 +88,7 @@ public final class NodeFenceReconciler implements Reconciler<NodeFence> {
 
     public NodeFenceReconciler(FencingApi api, FenceReading reading, FenceActor actor, Events events, Clock clock,
             String namespace, Supplier<InformerCache> watched) {
-        glances = new CachedFenceEvaluator(actor, reading, clock, watched);
+        cachedFences = new CachedFenceEvaluator(actor, reading, clock, watched);
         this.api = api;
         this.namespace = namespace;
         this.reading = reading;
@@ -130,7 +130,7 @@ public final class NodeFenceReconciler implements Reconciler<NodeFence> {
 
     /** A group has begun to wait: does what is to be done about the fence, if its watch has told of it. It will tell. */
     public void lookIfTold(String name) {
-        if (glances.isInCache(name)) {
+        if (cachedFences.isInCache(name)) {
             look(name);
         }
     }
@@ -144,9 +144,9 @@ public final class NodeFenceReconciler implements Reconciler<NodeFence> {
             return Optional.of(UNDER_WAY);
         }
         try {
-            var glance = glances.evaluate(name, awaited(name)).filter(g -> own(g.fence()));
-            if (glance.isPresent()) {
-                return tell(glance.get());
+            var cached = cachedFences.evaluate(name, awaited(name)).filter(g -> own(g.fence()));
+            if (cached.isPresent()) {
+                return tell(cached.get());
             }
             // Told of and not found: what was asked lags behind. One that is really gone is not looked at again.
             return api.nodeFence(name).map(f -> own(f) ? look(f) : Optional.<Duration>empty())
@@ -156,8 +156,8 @@ public final class NodeFenceReconciler implements Reconciler<NodeFence> {
         }
     }
 
-    private Optional<Duration> tell(CachedFencePlan glance) {
-        return Optional.of(write(glance.fence(), glance.plan(), glance.renewal()) && glance.plan().verdict().isPresent()
+    private Optional<Duration> tell(CachedFencePlan cached) {
+        return Optional.of(write(cached.fence(), cached.plan(), cached.renewal()) && cached.plan().verdict().isPresent()
                 ? UNTIL_BACK
                 : UNDER_WAY);
     }
@@ -194,12 +194,12 @@ public final class NodeFenceReconciler implements Reconciler<NodeFence> {
         }
         if (over && old(fence, plan)) {
             api.delete(fence);
-            glances.forget(fence.getMetadata().getName());
+            cachedFences.forget(fence.getMetadata().getName());
             awaited.remove(fence.getMetadata().getName());
             refused.remove(fence.getMetadata().getName());
             return Optional.empty();
         }
-        glances.onLiveRead(fence.getMetadata().getName());
+        cachedFences.onLiveRead(fence.getMetadata().getName());
         if (plan.verdict().isEmpty()) {
             return Optional.of(UNDER_WAY);
         }
@@ -207,7 +207,7 @@ public final class NodeFenceReconciler implements Reconciler<NodeFence> {
     }
 
     private FenceContext beside(NodeFence fence) {
-        return glances.cachedContext(fence)
+        return cachedFences.cachedContext(fence)
                 .map(told -> new FenceContext(told.methods(),
                         Fences.confirmed(told.fences(), f -> Fences.serves(f, fence), api::nodeFence)))
                 .orElseGet(() -> new FenceContext(api.fencingMethods(), api.nodeFences()));

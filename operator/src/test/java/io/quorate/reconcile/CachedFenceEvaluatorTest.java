@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A node is silent, and a Job is to switch it off. */
+/** The fixture is a node that has stopped sending heartbeats, and a FencingMethod whose Job powers it off. */
 class CachedFenceEvaluatorTest {
 
     private static final Instant NOW = Instant.parse("2026-11-24T12:00:00Z");
@@ -39,17 +39,17 @@ class CachedFenceEvaluatorTest {
     private final AtomicLong seconds = new AtomicLong();
     private final Clock clock = ((InstantSource) () -> NOW.plusSeconds(seconds.get())).withZone(ZoneOffset.UTC);
     private final FencesInMemory api = new FencesInMemory();
-    private final FakeInformerCache told = new FakeInformerCache();
+    private final FakeInformerCache informers = new FakeInformerCache();
     private final FenceActor actor = new FenceActor(api, "quorate-system", Set::of);
     private final Heartbeats heartbeats = new Heartbeats(() -> Duration.ofSeconds(seconds.get()).toNanos(), DOWN_AFTER,
             Duration.ZERO);
-    private final FenceReading reading = new FenceReading(api, clock, heartbeats, DOWN_AFTER,
+    private final FenceReading reader = new FenceReading(api, clock, heartbeats, DOWN_AFTER,
             new BrakeReading(100, List::of));
-    private final CachedFenceEvaluator fences = new CachedFenceEvaluator(actor, reading, clock, () -> told);
-    private final Node silent = node("b1");
+    private final CachedFenceEvaluator evaluator = new CachedFenceEvaluator(actor, reader, clock, () -> informers);
+    private final Node silentNode = node("b1");
 
     @BeforeEach
-    void the_node_is_silent() {
+    void miss_the_heartbeats_of_the_node() {
         heartbeats.missing("w1", heartbeats.asking());
         while (seconds.get() < DOWN_AFTER.toSeconds()) {
             seconds.addAndGet(5);
@@ -66,7 +66,7 @@ class CachedFenceEvaluatorTest {
                 Node.class);
     }
 
-    /** @param attempts as they are written */
+    /** @param attempts the value of status.attempts, in YAML */
     private static NodeFence fence(String name, String attempts) {
         return Manifests.read("""
                 metadata: {name: %1$s, uid: %1$s, creationTimestamp: '2026-11-24T11:59:00Z', labels: {quorate.io/operator: quorate-system}}
@@ -75,170 +75,178 @@ class CachedFenceEvaluatorTest {
                 """.formatted(name, attempts), NodeFence.class);
     }
 
-    /** The Job is there, and has its pod Ready or not. */
-    private void job(NodeFence fence, int ready) {
-        var seen = reading.heard(List.of(fence), fence, Optional.of(silent), api.methods, true);
-        actor.begin(fence, api.methods, seen.open().orElseThrow(), Optional.of(silent), Duration.ofMinutes(1));
-        api.jobs.replaceAll((name, job) -> new JobBuilder(job).withNewStatus().withReady(ready).endStatus().build());
+    /** Creates the attempt's Job with the given number of ready pods. */
+    private void createJob(NodeFence fence, int ready) {
+        var state = reader.heard(List.of(fence), fence, Optional.of(silentNode), api.methods, true);
+        actor.begin(fence, api.methods, state.open().orElseThrow(), Optional.of(silentNode), Duration.ofMinutes(1));
+        api.jobs.replaceAll(
+                (name, createJob) -> new JobBuilder(createJob).withNewStatus().withReady(ready).endStatus().build());
     }
 
-    /** A look has found that nothing is to be done now, and its status says how it stands. */
-    private void looked(NodeFence fence, NodeFence... others) {
+    /** Simulates a live reconciliation that has nothing to do and writes the status. */
+    private void reconcileLive(NodeFence fence, NodeFence... others) {
         var all = List.of(others).isEmpty() ? List.of(fence) : List.of(fence, others[0]);
-        told.sync(all, List.of(silent), api.methods);
-        var seen = reading.heard(all, fence, Optional.of(silent), api.methods, true);
-        var answered = seen.open().map(a -> seen.with(actor.answer(fence, api.methods, a, Optional.of(silent))))
-                .orElse(seen);
+        informers.sync(all, List.of(silentNode), api.methods);
+        var state = reader.heard(all, fence, Optional.of(silentNode), api.methods, true);
+        var answered = state.open().map(a -> state.with(actor.answer(fence, api.methods, a, Optional.of(silentNode))))
+                .orElse(state);
         fence.setStatus(FenceView.of(FencePlanner.plan(answered), fence, Optional.empty(), clock.instant()));
-        fences.onLiveRead(fence.getMetadata().getName());
+        evaluator.onLiveRead(fence.getMetadata().getName());
     }
 
-    private boolean rests() { return rests(true); }
+    private boolean isPlannedFromCache() { return isPlannedFromCache(true); }
 
-    private boolean rests(boolean waited) { return fences.evaluate("a", Optional.of(waited)).isPresent(); }
+    private boolean isPlannedFromCache(boolean awaited) {
+        return evaluator.evaluate("a", Optional.of(awaited)).isPresent();
+    }
 
-    private NodeFence underWay(int ready) {
+    private NodeFence fenceInProgress(int ready) {
         var fence = fence("a", RUNNING);
-        job(fence, ready);
-        looked(fence);
+        createJob(fence, ready);
+        reconcileLive(fence);
         return fence;
     }
 
-    /** Of two that had each written an attempt, before they were told of each other, both would begin. */
+    /** Otherwise two fences that each recorded an attempt before the informer delivered the other's would both begin. */
     @Test
-    void what_else_there_is_counts_as_told_only_until_an_attempt_is_written() {
-        told.sync(List.of(fence("a", "[]")), List.of(silent), api.methods);
-        assertThat(fences.cachedContext(fence("a", "[]"))).isPresent();
+    void the_cached_context_is_used_only_until_an_attempt_is_recorded() {
+        informers.sync(List.of(fence("a", "[]")), List.of(silentNode), api.methods);
+        assertThat(evaluator.cachedContext(fence("a", "[]"))).isPresent();
 
-        assertThat(fences.cachedContext(fence("a", RUNNING))).isEmpty();
-        assertThat(fences.cachedContext(fence("untold", "[]"))).isEmpty();
+        assertThat(evaluator.cachedContext(fence("a", RUNNING))).isEmpty();
+        assertThat(evaluator.cachedContext(fence("uncached", "[]"))).isEmpty();
     }
 
     @Test
-    void a_fence_that_is_carried_out_rests_until_everything_is_read_again() {
-        underWay(1);
+    void a_fence_in_progress_is_planned_from_the_cache_until_its_resync() {
+        fenceInProgress(1);
 
-        assertThat(rests()).isTrue();
+        assertThat(isPlannedFromCache()).isTrue();
         seconds.addAndGet(14);
-        assertThat(rests()).isTrue();
+        assertThat(isPlannedFromCache()).isTrue();
         seconds.addAndGet(1);
-        assertThat(rests()).isFalse();
+        assertThat(isPlannedFromCache()).isFalse();
     }
 
-    /** It was written for a later version, say. */
+    /** For example, the other fence was written for a later version of the operator. */
     @Test
-    void another_fence_that_cannot_be_read_is_in_nobodys_way() {
-        var fence = underWay(1);
-        told.sync(List.of(fence, Manifests.read("metadata: {name: x, uid: x}", NodeFence.class)), List.of(silent),
+    void another_fence_that_cannot_be_decoded_is_ignored() {
+        var fence = fenceInProgress(1);
+        informers.sync(List.of(fence, Manifests.read("metadata: {name: x, uid: x}", NodeFence.class)),
+                List.of(silentNode),
                 api.methods);
 
-        assertThat(rests()).isTrue();
+        assertThat(isPlannedFromCache()).isTrue();
     }
 
     @Test
-    void the_job_has_ended() {
-        underWay(1);
-        api.jobs.replaceAll((name, job) -> new JobBuilder(job).withNewStatus().addNewCondition().withType("Complete")
-                .withStatus("True").endCondition().endStatus().build());
+    void a_finished_job_requires_a_live_read() {
+        fenceInProgress(1);
+        api.jobs.replaceAll(
+                (name, createJob) -> new JobBuilder(createJob).withNewStatus().addNewCondition().withType("Complete")
+                        .withStatus("True").endCondition().endStatus().build());
 
-        assertThat(rests()).isFalse();
+        assertThat(isPlannedFromCache()).isFalse();
     }
 
     @Test
-    void the_job_is_gone() {
-        underWay(1);
+    void a_deleted_job_requires_a_live_read() {
+        fenceInProgress(1);
         api.jobs.clear();
 
-        assertThat(rests()).isFalse();
+        assertThat(isPlannedFromCache()).isFalse();
     }
 
     @Test
-    void the_node_is_back() {
-        var fence = underWay(1);
-        told.sync(List.of(fence), List.of(node("b2")), api.methods);
+    void a_rebooted_node_requires_a_live_read() {
+        var fence = fenceInProgress(1);
+        informers.sync(List.of(fence), List.of(node("b2")), api.methods);
 
-        assertThat(rests()).isFalse();
+        assertThat(isPlannedFromCache()).isFalse();
     }
 
     @Test
-    void no_group_waits_any_more_for_a_job_that_has_not_begun() {
-        underWay(0);
+    void a_pending_job_that_no_group_awaits_requires_a_live_read() {
+        fenceInProgress(0);
 
-        assertThat(rests(true)).isTrue();
-        assertThat(rests(false)).isFalse();
+        assertThat(isPlannedFromCache(true)).isTrue();
+        assertThat(isPlannedFromCache(false)).isFalse();
     }
 
-    /** After a start of the operator. */
+    /** This is the state after a restart of the operator. */
     @Test
-    void nobody_has_said_yet_whether_a_group_waits() {
-        underWay(1);
+    void a_live_read_is_required_until_it_is_known_whether_a_group_waits() {
+        fenceInProgress(1);
 
-        assertThat(fences.evaluate("a", Optional.empty())).isEmpty();
+        assertThat(evaluator.evaluate("a", Optional.empty())).isEmpty();
     }
 
-    /** That its attempt begins is written at a glance; who begins it looks first. */
+    /** A cached plan may record the attempt. The attempt itself begins only after a live read. */
     @Test
-    void another_fence_of_the_node_comes_first_until_it_is_decided() {
+    void a_fence_waits_while_another_fence_of_the_node_has_an_attempt_running() {
         var fence = fence("a", "[]");
-        looked(fence, fence("b", RUNNING));
+        reconcileLive(fence, fence("b", RUNNING));
         assertThat(attempts()).isEmpty();
 
-        told.sync(List.of(fence, fence("b", "[]")), List.of(silent), api.methods);
+        informers.sync(List.of(fence, fence("b", "[]")), List.of(silentNode), api.methods);
         assertThat(attempts()).hasSize(1);
     }
 
-    private List<Attempt> attempts() { return fences.evaluate("a", Optional.of(true)).orElseThrow().plan().attempts(); }
+    private List<Attempt> attempts() {
+        return evaluator.evaluate("a", Optional.of(true)).orElseThrow().plan().attempts();
+    }
 
-    /** It proves something for this one, too: that is decided in a look. */
+    /** The other fence is evidence for this one too, and a verdict needs live reads. */
     @Test
-    void another_fence_of_the_boot_has_succeeded() {
+    void the_success_of_another_fence_of_the_same_boot_requires_a_live_read() {
         var fence = fence("a", "[]");
-        looked(fence, fence("b", RUNNING));
+        reconcileLive(fence, fence("b", RUNNING));
 
-        told.sync(List.of(fence, fence("b", RUNNING.replace("Running", "Succeeded, serves: [a]"))), List.of(silent),
+        informers.sync(List.of(fence, fence("b", RUNNING.replace("Running", "Succeeded, serves: [a]"))),
+                List.of(silentNode),
                 api.methods);
-        assertThat(rests()).isFalse();
+        assertThat(isPlannedFromCache()).isFalse();
     }
 
     @Test
-    void what_the_api_server_did_not_let_begin_is_tried_again() {
-        looked(fence("a", RUNNING.replace("result: Running", "result: Running, message: no webhook")));
+    void an_attempt_that_the_api_server_rejected_requires_a_live_read() {
+        reconcileLive(fence("a", RUNNING.replace("result: Running", "result: Running, message: no webhook")));
 
-        assertThat(rests()).isFalse();
+        assertThat(isPlannedFromCache()).isFalse();
     }
 
     @Test
-    void the_node_is_still_to_be_declared_out_of_service() {
+    void a_missing_out_of_service_taint_requires_a_live_read() {
         api.methods.set(0, Manifests.read("""
                 metadata: {name: power, uid: m}
                 spec: {type: Job, timeout: 1m, job: {podTemplate: power}, outOfService: AfterFence}
                 """, FencingMethod.class));
-        looked(fence("a", RUNNING.replace("Running", "Succeeded")));
+        reconcileLive(fence("a", RUNNING.replace("Running", "Succeeded")));
 
-        assertThat(rests()).isFalse();
+        assertThat(isPlannedFromCache()).isFalse();
     }
 
-    /** Its node is off, and may be for days. */
+    /** The node is powered off, and may stay off for days. */
     @Test
-    void a_fence_that_has_succeeded_is_seldom_looked_at() {
+    void a_succeeded_fence_is_read_live_every_five_minutes() {
         var fence = fence("a", RUNNING.replace("Running", "Succeeded"));
-        looked(fence);
+        reconcileLive(fence);
 
         seconds.addAndGet(299);
-        assertThat(rests(false)).isTrue();
+        assertThat(isPlannedFromCache(false)).isTrue();
         seconds.addAndGet(1);
-        assertThat(rests(false)).isFalse();
+        assertThat(isPlannedFromCache(false)).isFalse();
     }
 
-    /** Whether it falls silent only its Lease shows, and that is asked for in a look. */
+    /** Only a live read of its Lease shows whether the node stops sending heartbeats. */
     @Test
-    void a_node_that_is_not_silent_yet_is_looked_at() {
+    void a_node_that_still_sends_heartbeats_requires_a_live_read() {
         heartbeats.read(Manifests.read("""
                 metadata: {name: w1, resourceVersion: '5'}
                 spec: {renewTime: '2026-11-24T12:00:00.000000Z'}
                 """, Lease.class), heartbeats.asking());
-        looked(fence("a", "[]"));
+        reconcileLive(fence("a", "[]"));
 
-        assertThat(rests()).isFalse();
+        assertThat(isPlannedFromCache()).isFalse();
     }
 }

@@ -92,7 +92,7 @@ class GroupEvaluatorTest {
     private void reconcileUntilIdle() {
         for (var left = 10;; left--) {
             var decision = evaluate().orElseThrow();
-            assertThat(left).as(() -> "remaining steps:  " + decision.plan().steps()).isPositive();
+            assertThat(left).as(() -> "remaining steps: " + decision.plan().steps()).isPositive();
             if (decision.plan().steps().isEmpty()) {
                 reporter.using(decision.api()).tell(decision.plan().report(), decision.observation());
                 return;

@@ -29,8 +29,8 @@
 - {rule: a finalizer that is missing is put back before the gate opens, file: core/rules/Starting.java, find: "if (!pod.get().heldNow())", replace: "if (false)"}
 - {rule: a pod never admitted is recorded before it is let go, file: core/proof/Settlement.java, find: "&& neverBound(pod)) {", replace: "&& false) {"}
 - {rule: a stop is overdue by the operator's clock, file: observe/workload/PodReading.java, find: ".map(t -> now.plusSeconds(", replace: ".map(t -> Instant.parse(t).plusSeconds("}
-- {rule: a deletion is timed from when it was first seen, file: observe/workload/PodTimes.java, find: "new Time(Math.min(f.at(), read.at()), f.seen())", replace: "read"}
-- {rule: while nobody could tell of a stop none is overdue, file: observe/workload/PodTimes.java, find: ".filter(t -> t.seen() >= heartbeats.heardSince(pod.node().orElse(\"\")))", replace: ""}
+- {rule: a deletion is timed from when it was first seen, file: observe/workload/PodTimes.java, find: "new Sample(Math.min(f.at(), current.at()), f.firstSeen())", replace: "current"}
+- {rule: while nobody could tell of a stop none is overdue, file: observe/workload/PodTimes.java, find: ".filter(t -> t.firstSeen() >= heartbeats.heardSince(pod.node().orElse(\"\")))", replace: ""}
 - {rule: a node that is back has time to stop what was deleted while it was away, file: observe/workload/PodTimes.java, find: "heartbeats.heardSince(pod.node().orElse(\"\"))", replace: "heartbeats.heardSince(\"\")"}
 - {rule: a machine that is given a provider's id is the same, file: core/record/Machine.java, find: "added || providerId", replace: "providerId"}
 - {rule: a boot is no failure of the application, file: core/proof/Settlement.java, find: ".map(p -> p.containers().size()).orElse(0)", replace: ".map(p -> 0).orElse(0)"}
@@ -233,11 +233,11 @@
 - {rule: an instance that is not ready any more is left for as long as the group says, file: core/rules/Unready.java, find: "d -> !d.isAfter(s.state().now())", replace: "d -> true"}
 - {rule: what runs on a silent node is not called unready, file: core/rules/Unready.java, find: "&& s.state().node(instance.node()).heartbeat().heardWithin(s.state().downAfter())", replace: ""}
 - {rule: a node that renews less often is not lost between two renewals, file: observe/heartbeat/Heartbeats.java, find: "return more <= 0 ? Duration.ZERO :", replace: "return true ? Duration.ZERO :"}
-- {rule: a node that renews less often than its Lease says is not lost between two renewals, file: observe/heartbeat/RenewIntervalEstimator.java, find: "&& d.compareTo(MOST) <= 0", replace: "&& false"}
+- {rule: a node that renews less often than its Lease says is not lost between two renewals, file: observe/heartbeat/RenewIntervalEstimator.java, find: "&& d.compareTo(MAX_INTERVAL) <= 0", replace: "&& false"}
 - {rule: as long as an operator knows few renewals of a node it does not believe that one is late, file: observe/heartbeat/Heartbeats.java, find: "possible.compareTo(slack) > 0", replace: "false"}
 - {rule: renewals that nobody could see give no more time, file: observe/heartbeat/Heartbeats.java, find: "? beat.pace().afterConnectionLoss()", replace: "? beat.pace()"}
 - {rule: a late renewal gives no more time, file: observe/heartbeat/RenewIntervalEstimator.java, find: ".sorted()", replace: ".sorted(java.util.Comparator.reverseOrder())"}
-- {rule: a kubelet that starts anew renews no more often for that, file: observe/heartbeat/RenewIntervalEstimator.java, find: ".skip(apart.size() - ENOUGH)", replace: ""}
+- {rule: a kubelet that starts anew renews no more often for that, file: observe/heartbeat/RenewIntervalEstimator.java, find: ".skip(gaps.size() - MIN_SAMPLES)", replace: ""}
 - {rule: renewals that only a look finds give no more time, file: observe/heartbeat/Heartbeats.java, find: ".withLiveRead(written(lease))", replace: ".told(written(lease))"}
 - {rule: a Lease seen for the first time proves nothing, file: observe/heartbeat/Heartbeats.java, find: "!renewed.isEmpty() && isNew(version, now)", replace: "!renewed.isEmpty() && (before == null || isNew(version, now))"}
 - {rule: a renewal that may be old proves nothing, file: observe/heartbeat/Heartbeats.java, find: "m.revision() < version && now", replace: "now"}
@@ -563,18 +563,18 @@
 - {rule: a silent node is asked for in each look, file: observe/heartbeat/Heartbeats.java, find: "(beat.readAt() - since < 0 ||", replace: "(false ||"}
 - {rule: the load of a node is reused only briefly, file: observe/capacity/NodeLoads.java, find: "liveReadsSince - last.readAt() < MAX_AGE.toNanos()", replace: "true"}
 - {rule: a late informer event does not replace a newer node record, file: port/cache/NodeRecordCache.java, find: "ObjectVersions.isNewer(event.map(), known.map()) ? event : known", replace: "event"}
-- {rule: at a glance nothing is decided about a fence, file: reconcile/CachedFenceEvaluator.java, find: "|| !written && (plan.verdict().isPresent() || seen.open().isPresent())", replace: ""}
+- {rule: a cached plan records no verdict on a fence, file: reconcile/CachedFenceEvaluator.java, find: "|| !statusIsCurrent && (plan.verdict().isPresent() || state.open().isPresent())", replace: ""}
 - {rule: a proof rests on the fence as it is now, file: observe/Observer.java, find: "Fences.proves(f, doubtful)", replace: "false"}
 - {rule: one fence serves who has asked before it begins, file: core/fence/FencePlanner.java, find: "return mayBegin(c, attempt) && !gathers(c, attempt);", replace: "return mayBegin(c, attempt);"}
 - {rule: one machine is not switched off twice, file: core/fence/FencePlanner.java, find: "&& c.other().isEmpty();", replace: ";"}
-- {rule: an attempt begins only beside all fences that there are, file: reconcile/CachedFenceEvaluator.java, find: "|| Fences.tried(fence) ||", replace: "||"}
+- {rule: an attempt begins only after a live list of all fences, file: reconcile/CachedFenceEvaluator.java, find: "|| Fences.tried(fence) ||", replace: "||"}
 - {rule: what another fence has proven counts as it is now, file: reconcile/NodeFenceReconciler.java, find: "Fences.serves(f, fence)", replace: "false"}
-- {rule: a fence is looked at in time though nothing is told, file: reconcile/CachedFenceEvaluator.java, find: "&& last.plus(Fences.undecided(fence) ? UNDECIDED : DECIDED).isAfter(now)", replace: ""}
+- {rule: a fence is read live in time without any event, file: reconcile/CachedFenceEvaluator.java, find: "&& last.plus(Fences.undecided(fence) ? UNDECIDED_RESYNC_INTERVAL : DECIDED_RESYNC_INTERVAL).isAfter(now)", replace: ""}
 - {rule: a scheduler that has just started is not believed at once, file: core/rules/WorkloadFailure.java, find: "refused(s, i).filter(t -> !t.isAfter(s.state().now())).isPresent())", replace: "refused(s, i).isPresent())"}
-- {rule: a fence rests only while somebody is at it, file: reconcile/CachedFenceEvaluator.java, find: "if (!AT_IT.contains(seen.answer().kind())) {", replace: "if (false) {"}
-- {rule: whether a node falls silent is asked for a fence, file: reconcile/CachedFenceEvaluator.java, find: "return unclear || seen.over()", replace: "return seen.over()"}
+- {rule: a fence is planned from the cache only while its attempt is in progress, file: reconcile/CachedFenceEvaluator.java, find: "if (!IN_PROGRESS.contains(state.answer().kind())) {", replace: "if (false) {"}
+- {rule: the Lease of a node that may still be alive is read live for its fence, file: reconcile/CachedFenceEvaluator.java, find: "return needsLeaseRead || state.over()", replace: "return state.over()"}
 - {rule: a method that selects a node no more is for one that is gone alone, file: observe/node/Fences.java, find: ".filter(f -> !asksAbout(f, node))", replace: ""}
-- {rule: what is to be done after a fence is done, file: reconcile/CachedFenceEvaluator.java, find: "|| reading.taint(seen, plan, node, methods) != FenceTaint.NOTHING", replace: ""}
+- {rule: a pending taint change makes a fence read live, file: reconcile/CachedFenceEvaluator.java, find: "|| reader.taint(state, plan, node, methods) != FenceTaint.NOTHING", replace: ""}
 # Who may run a group, as the nodes decide it
 - {rule: a voter that starts anew keeps to what it may have granted a moment ago, file: core/voting/Voter.java, find: "now.plus(word.lockAfterRestart())", replace: "now"}
 - {rule: nor does it forget for how long a node may live by earlier votes, file: core/voting/Voter.java, find: "now.plus(word.lockAfterRestart())", replace: "now.plus(word.lock())"}

@@ -8,55 +8,66 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How often a node really renews its Lease, by the times that it writes there: before Kubernetes 1.34 a kubelet that is given
- * another duration does not write it into a Lease that is there. It renews sooner than it means to only when it starts, so the
- * second shortest time between its last renewals counts, and one that came late changes nothing.
+ * Estimates how often a node really renews its Lease, from the renewal times in the Lease. The Lease's duration can be wrong:
+ * before Kubernetes 1.34, a kubelet that is configured with another duration does not update an existing Lease. A kubelet
+ * renews early only when it starts, so the estimate is the second shortest of the last gaps. A single late renewal does not
+ * change it.
  *
- * @param last when the last renewal was made, by the node's clock
- * @param apart how long those that the watch told of came after the one before; the latest first
+ * @param lastRenewal the time of the last renewal, on the node's clock
+ * @param gaps the times between consecutive renewals that the watch delivered, newest first
  */
-record RenewIntervalEstimator(Optional<ZonedDateTime> last, List<Duration> apart) {
+record RenewIntervalEstimator(Optional<ZonedDateTime> lastRenewal, List<Duration> gaps) {
 
     static final RenewIntervalEstimator UNKNOWN = new RenewIntervalEstimator(Optional.empty(), List.of());
 
-    /** So many are late by chance only where all is. */
-    private static final int ENOUGH = 3;
-    private static final int KEPT = ENOUGH + 1;
-    /** A node that is heard of less often is lost in between, or its clock is wrong. */
-    private static final Duration MOST = Duration.ofMinutes(5);
+    /** This many renewals in a row are late by chance only if the whole cluster is slow. */
+    private static final int MIN_SAMPLES = 3;
+    private static final int MAX_SAMPLES = MIN_SAMPLES + 1;
+    /** A longer gap means that the node was down in between, or that its clock is wrong. */
+    private static final Duration MAX_INTERVAL = Duration.ofMinutes(5);
 
-    /** The watch leaves none out. */
+    /** Adds a renewal from the watch. A watch delivers every renewal, so the gap to the previous one is a sample. */
     RenewIntervalEstimator withWatchEvent(Optional<ZonedDateTime> renewed) {
-        var more = last.flatMap(l -> renewed.map(r -> Duration.between(l, r))).stream();
-        return new RenewIntervalEstimator(renewed, Stream.concat(more, apart.stream()).limit(KEPT).toList());
+        var newGap = lastRenewal.flatMap(l -> renewed.map(r -> Duration.between(l, r))).stream();
+        return new RenewIntervalEstimator(renewed, Stream.concat(newGap, gaps.stream()).limit(MAX_SAMPLES).toList());
     }
 
-    /** Who asks finds the last of several, and the later the longer it waits. */
+    /** Adds a renewal from a live read. The read may have skipped renewals, so it yields no sample. */
     RenewIntervalEstimator withLiveRead(Optional<ZonedDateTime> renewed) {
-        return new RenewIntervalEstimator(renewed, apart);
+        return new RenewIntervalEstimator(renewed, gaps);
     }
 
-    /** Nobody could see it for a while, and it may have been kept from renewing: how long that took tells nothing. */
+    /**
+     * Forgets the last renewal. The node may have been unable to renew while the operator was disconnected, so the next gap is
+     * no sample.
+     */
     RenewIntervalEstimator afterConnectionLoss() {
-        return new RenewIntervalEstimator(Optional.empty(), apart);
+        return new RenewIntervalEstimator(Optional.empty(), gaps);
     }
 
-    /** Time between two renewals, where the Lease promises one; longer only if each of the last was a quarter late. */
-    Duration interval(Duration promised) {
-        return apart.size() < ENOUGH
-                ? promised
-                : late(promised, apart.stream().sorted().skip(apart.size() - ENOUGH).findFirst());
+    /**
+     * Returns the estimated interval. It exceeds the interval that the Lease declares only if the recent gaps were at least 25%
+     * longer.
+     */
+    Duration interval(Duration declared) {
+        return gaps.size() < MIN_SAMPLES
+                ? declared
+                : plausibleOrDeclared(declared, gaps.stream().sorted().skip(gaps.size() - MIN_SAMPLES).findFirst());
     }
 
-    /** What that may turn out to be: while few are known, as after a start of the operator, each may have come when it was to. */
-    Duration maxPlausibleInterval(Duration promised) {
-        return apart.size() < ENOUGH
-                ? late(promised, apart.stream().max(Comparator.naturalOrder()))
-                : interval(promised);
+    /**
+     * Returns the longest interval that the estimate may reach. With few samples, as after a restart of the operator, any gap
+     * may be the regular one.
+     */
+    Duration maxPlausibleInterval(Duration declared) {
+        return gaps.size() < MIN_SAMPLES
+                ? plausibleOrDeclared(declared, gaps.stream().max(Comparator.naturalOrder()))
+                : interval(declared);
     }
 
-    private static Duration late(Duration promised, Optional<Duration> apart) {
-        return apart.filter(d -> d.compareTo(promised.multipliedBy(5).dividedBy(4)) >= 0 && d.compareTo(MOST) <= 0)
-                .orElse(promised);
+    private static Duration plausibleOrDeclared(Duration declared, Optional<Duration> gap) {
+        return gap
+                .filter(d -> d.compareTo(declared.multipliedBy(5).dividedBy(4)) >= 0 && d.compareTo(MAX_INTERVAL) <= 0)
+                .orElse(declared);
     }
 }

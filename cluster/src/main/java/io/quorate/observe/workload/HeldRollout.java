@@ -17,37 +17,45 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * While its rollout is held, a workload makes its next pod from the template of the last. If somebody has labelled that pod by hand, the
- * next one has no label, whatever the workload's template says by now.
+ * Detects a paused or partitioned rollout that would bypass the scheduling gate. Such a workload creates its next pod from the
+ * template of the current pod. If that pod was labelled by hand, the next pod has no group label, even if the workload's newest
+ * template has one.
  */
 final class HeldRollout {
 
-    private static final String UNSEEN = ", so its next pod would come from the template before " + Names.GROUP_LABEL
-            + ", and pass the gate unseen; ";
+    private static final String CONSEQUENCE = ", so its next pod would be created from an older template without the label "
+            + Names.GROUP_LABEL + " and start without the scheduling gate; ";
 
     private HeldRollout() {}
 
-    /** @param sets those of its pods; read only if it is paused */
+    /**
+     * Returns a message if the Deployment is paused on a template without the group label.
+     *
+     * @param sets the ReplicaSets of the Deployment's pods; consumed only if the Deployment is paused
+     */
     static Optional<String> problem(Deployment deployment, Stream<ReplicaSet> sets) {
         var meta = deployment.getMetadata();
         return Boolean.TRUE.equals(deployment.getSpec().getPaused())
                 && sets.anyMatch(s -> PodTemplates.group(s).isEmpty())
-                        ? Optional.of("Deployment " + meta.getName() + ": spec.paused is true" + UNSEEN
-                                + "resume it, which restarts the pod: kubectl -n " + meta.getNamespace()
+                        ? Optional.of("Deployment " + meta.getName() + ": spec.paused is true" + CONSEQUENCE
+                                + "resume the rollout, which restarts the pod: kubectl -n " + meta.getNamespace()
                                 + " rollout resume deployment/" + meta.getName())
                         : Optional.empty();
     }
 
-    /** Quorate may not read earlier templates of a StatefulSet. A pod that has been at the gate shows that its own had the label. */
+    /**
+     * Returns a message if a partition may hold the StatefulSet on a template without the group label. The operator has no
+     * permission to read earlier revisions, but a pod that was gated proves that its template had the label.
+     */
     static Optional<String> problem(StatefulSet set, List<Pod> pods) {
         return revision(set).isEmpty() && partition(set) > 0 && !pods.stream().allMatch(HeldRollout::wasGated)
                 ? Optional.of("StatefulSet " + set.getMetadata().getName()
-                        + ": spec.updateStrategy.rollingUpdate.partition is " + partition(set) + UNSEEN
-                        + "set updateStrategy: {type: OnDelete, rollingUpdate: null}, which restarts nothing")
+                        + ": spec.updateStrategy.rollingUpdate.partition is " + partition(set) + CONSEQUENCE
+                        + "set updateStrategy: {type: OnDelete, rollingUpdate: null}, which does not restart the pod")
                 : Optional.empty();
     }
 
-    /** The newest revision, if it is known, and the next pod would be of it. */
+    /** Returns the StatefulSet's newest revision, if the status is current and the next pod would use that revision. */
     static Optional<String> revision(StatefulSet set) {
         return Optional.ofNullable(set.getStatus())
                 .filter(s -> Objects.equals(s.getObservedGeneration(), set.getMetadata().getGeneration()))
@@ -60,7 +68,10 @@ final class HeldRollout {
                 .map(RollingUpdateStatefulSetStrategy::getPartition).orElse(0);
     }
 
-    /** Whoever opens the gate pins the pod to its node by name. */
+    /**
+     * Returns whether the pod is or was gated. When the operator removes the gate, it pins the pod to a node name with an
+     * affinity.
+     */
     private static boolean wasGated(Pod pod) {
         return PodReading.gated(pod) || Optional.ofNullable(pod.getSpec().getAffinity()).map(Affinity::getNodeAffinity)
                 .map(NodeAffinity::getRequiredDuringSchedulingIgnoredDuringExecution).stream()

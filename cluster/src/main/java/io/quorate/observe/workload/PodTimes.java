@@ -11,66 +11,74 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * When the grace periods of deleted pods end, and for how long pods behind the gate have not been ready, on the operator's
- * monotonic clock: other clocks may be minutes off, and a stop that only seems overdue would cost a healthy node. Counted
- * from when the operator first saw it, and anew after a start, and after a time in which the API server did not answer or
- * the node was silent: no kubelet could tell of a stop, or of a pod that is ready again. For a pod without a node the
- * scheduler has to be back as well.
+ * Measures on the operator's monotonic clock when the grace period of a deleted pod ends, and how long a pod has not been ready
+ * since its gate was removed. Other clocks may be off by minutes, and a stop that only appears overdue would get a healthy node
+ * fenced.
+ *
+ * <p>
+ * Each measurement begins when the operator first sees the state. It begins again after a restart of the operator, an API
+ * server outage or missed heartbeats of the node, because the kubelet could not report a change during that time. For a pod
+ * without a node, the scheduler must have had time to reconnect too.
  */
 public final class PodTimes {
 
     /**
-     * @param at when the grace period ends, or the pod was seen not ready
-     * @param seen since when it is known
+     * One measurement. Both times are on the monotonic clock.
+     *
+     * @param at when the grace period ends, or when the pod was first seen not ready
+     * @param firstSeen when the measurement began
      */
-    private record Time(long at, long seen) {}
+    private record Sample(long at, long firstSeen) {}
 
     private final Heartbeats heartbeats;
-    /** By group, then by the pod's uid. */
-    private final Map<String, Map<String, Time>> ends = new ConcurrentHashMap<>();
-    private final Map<String, Map<String, Time>> unready = new ConcurrentHashMap<>();
+    /** Both maps are keyed by group, and then by pod UID. */
+    private final Map<String, Map<String, Sample>> deletionDeadlines = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Sample>> notReadySince = new ConcurrentHashMap<>();
 
     public PodTimes(Heartbeats heartbeats) {
         this.heartbeats = heartbeats;
     }
 
     /**
-     * The pods, each deleted one with the earliest end that was read of it since the operator can see.
+     * Returns the pods with their measured times. A deleted pod gets the earliest deadline that was seen since the measurement
+     * began.
      *
-     * @param now when they were read, by the clock that their ends are written in
-     * @param asked the same by {@link Heartbeats#asking}
-     * @param since they were so then, or later
+     * @param now when the pods were read, on the wall clock that their deletion timestamps use
+     * @param nowNanos the same moment, from {@link Heartbeats#asking}
+     * @param observedSince the monotonic time at or after which the pods were in this state
      */
-    public List<ObservedPod> withTimes(String group, List<ObservedPod> pods, Instant now, long asked, long since) {
-        var nextEnds = new HashMap<String, Time>();
-        var nextUnready = new HashMap<String, Time>();
-        var timed = pods.stream().map(p -> {
+    public List<ObservedPod> withTimes(String group, List<ObservedPod> pods, Instant now, long nowNanos,
+            long observedSince) {
+        var nextDeadlines = new HashMap<String, Sample>();
+        var nextNotReady = new HashMap<String, Sample>();
+        var result = pods.stream().map(p -> {
             var pod = p;
             if (!p.ready() && !p.gate()) {
-                var first = known(unready, group, p).orElse(new Time(asked, asked));
-                nextUnready.put(p.uid(), first);
+                var first = validSample(notReadySince, group, p).orElse(new Sample(nowNanos, nowNanos));
+                nextNotReady.put(p.uid(), first);
                 var from = p.node().isPresent() ? first.at() : Math.max(first.at(), heartbeats.allBackSince());
-                pod = pod.notReadyFor(Duration.ofNanos(Math.max(0, since - from)));
+                pod = pod.notReadyFor(Duration.ofNanos(Math.max(0, observedSince - from)));
             }
             if (p.deletedAt().isPresent()) {
-                var read = new Time(asked + Duration.between(now, p.deletedAt().get()).toNanos(), asked);
-                var end = known(ends, group, p).map(f -> new Time(Math.min(f.at(), read.at()), f.seen())).orElse(read);
-                nextEnds.put(p.uid(), end);
-                pod = pod.deletedAt(now.plusNanos(end.at() - asked));
+                var current = new Sample(nowNanos + Duration.between(now, p.deletedAt().get()).toNanos(), nowNanos);
+                var deadline = validSample(deletionDeadlines, group, p)
+                        .map(f -> new Sample(Math.min(f.at(), current.at()), f.firstSeen())).orElse(current);
+                nextDeadlines.put(p.uid(), deadline);
+                pod = pod.deletedAt(now.plusNanos(deadline.at() - nowNanos));
             }
             return pod;
         }).toList();
-        keep(ends, group, nextEnds);
-        keep(unready, group, nextUnready);
-        return timed;
+        store(deletionDeadlines, group, nextDeadlines);
+        store(notReadySince, group, nextNotReady);
+        return result;
     }
 
-    private Optional<Time> known(Map<String, Map<String, Time>> times, String group, ObservedPod pod) {
+    private Optional<Sample> validSample(Map<String, Map<String, Sample>> times, String group, ObservedPod pod) {
         return Optional.ofNullable(times.getOrDefault(group, Map.of()).get(pod.uid()))
-                .filter(t -> t.seen() >= heartbeats.heardSince(pod.node().orElse("")));
+                .filter(t -> t.firstSeen() >= heartbeats.heardSince(pod.node().orElse("")));
     }
 
-    private static void keep(Map<String, Map<String, Time>> times, String group, Map<String, Time> next) {
+    private static void store(Map<String, Map<String, Sample>> times, String group, Map<String, Sample> next) {
         if (next.isEmpty()) {
             times.remove(group);
         } else {

@@ -32,8 +32,12 @@ record CacheKey(Class<?> kind, String namespace, Object selector) {
     boolean is(Class<?> other) { return kind.equals(other); }
 
     /** Returns whether the kind has an informer and is not a workload kind. */
-    boolean isWatched() { return WATCHED_KINDS.contains(kind); }
+    boolean isWatched() {
+        return WATCHED_KINDS.contains(kind);
+    }
 
     /** Returns whether the kind has an informer. Workload informers hold only workloads whose pod template names a group. */
-    boolean hasInformer() { return isWatched() || WORKLOAD_KINDS.contains(kind); }
+    boolean hasInformer() {
+        return isWatched() || WORKLOAD_KINDS.contains(kind);
+    }
 }

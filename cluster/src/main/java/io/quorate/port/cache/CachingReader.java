@@ -53,10 +53,14 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
     public ReadMode mode() { return mode; }
 
     /** Returns the monotonic time at or after which pods and nodes were read. Informer data counts as current. */
-    public long observedSince() { return mode.isCached() ? shared.nanoTime.getAsLong() : liveReadsSince(); }
+    public long observedSince() {
+        return mode.isCached() ? shared.nanoTime.getAsLong() : liveReadsSince();
+    }
 
     /** Returns the monotonic time of the oldest node Lease read or node load that may be reused from another group. */
-    public long liveReadsSince() { return cache.freshness().nodes(); }
+    public long liveReadsSince() {
+        return cache.freshness().nodes();
+    }
 
     /** Lists the workloads whose pod template names the group. Always served from the informer cache. */
     public List<HasMetadata> cachedWorkloads(String namespace, String group) {
@@ -164,7 +168,9 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
     }
 
     @Override
-    public List<Job> openJobs(String namespace) { return list(Job.class, namespace, "", () -> live.openJobs(namespace)); }
+    public List<Job> openJobs(String namespace) {
+        return list(Job.class, namespace, "", () -> live.openJobs(namespace));
+    }
 
     @Override
     public List<CronJob> cronJobs(String namespace) {
@@ -190,7 +196,8 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
     @Override
     public List<NodeFence> nodeFences() {
         return mode == ReadMode.LIVE
-                ? list(NodeFence.class, null, "", () -> shared.fences.get("", cache.freshness().fences(), live::nodeFences))
+                ? list(NodeFence.class, null, "",
+                        () -> shared.fences.get("", cache.freshness().fences(), live::nodeFences))
                 : Unreadable.without(informers().nodeFences());
     }
 
@@ -208,7 +215,8 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
 
     @Override
     public List<Event> events(String namespace, String kind, String name, String reason) {
-        return list(Event.class, namespace, List.of(kind, name, reason), () -> live.events(namespace, kind, name, reason));
+        return list(Event.class, namespace, List.of(kind, name, reason),
+                () -> live.events(namespace, kind, name, reason));
     }
 
     private InformerCache informers() { return shared.informers.get(); }

@@ -35,7 +35,9 @@ final class NodeRecordCache {
     }
 
     /** Returns the latest version from any source, including the informer. */
-    Optional<ConfigMap> latest(String name) { return Optional.ofNullable(versions.get(name)).map(Version::map); }
+    Optional<ConfigMap> latest(String name) {
+        return Optional.ofNullable(versions.get(name)).map(Version::map);
+    }
 
     /** Returns the record if the API server returned it to any group at or after that time. */
     Optional<ConfigMap> liveSince(String name, long since) {
@@ -75,7 +77,8 @@ final class NodeRecordCache {
         synchronized (writeLocks.computeIfAbsent(name, _ -> new Object())) {
             if (isOutdated(map)) {
                 throw new ApiException(HttpURLConnection.HTTP_CONFLICT, false,
-                        "Node record " + name + " changed after it was read. The operator reads it again and retries.", null);
+                        "Node record " + name + " changed after it was read. The operator reads it again and retries.",
+                        null);
             }
             try {
                 var written = request.get();

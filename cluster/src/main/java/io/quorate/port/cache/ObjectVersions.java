@@ -8,7 +8,9 @@ final class ObjectVersions {
     private ObjectVersions() {}
 
     /** Compares two versions of the same object by their numeric resourceVersion. */
-    static boolean isNewer(HasMetadata object, HasMetadata than) { return number(object) > number(than); }
+    static boolean isNewer(HasMetadata object, HasMetadata than) {
+        return number(object) > number(than);
+    }
 
     private static long number(HasMetadata object) {
         return Long.parseLong(object.getMetadata().getResourceVersion());

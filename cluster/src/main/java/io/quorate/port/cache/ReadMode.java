@@ -48,5 +48,7 @@ public enum ReadMode {
     CACHED_RESUMABLE;
 
     /** Returns whether a plan that was computed in this mode may rest on stale informer data. */
-    public boolean isCached() { return this == CACHED || this == CACHED_RESUMABLE; }
+    public boolean isCached() {
+        return this == CACHED || this == CACHED_RESUMABLE;
+    }
 }

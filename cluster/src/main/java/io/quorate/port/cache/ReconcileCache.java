@@ -44,7 +44,9 @@ public final class ReconcileCache {
     public ReadMode mode() { return mode; }
 
     /** Returns whether the latest live pass began too long ago to be continued. */
-    public boolean isLivePassExpired() { return nanoTime.getAsLong() - livePassStartedAt > LIVE_PASS_TIMEOUT.toNanos(); }
+    public boolean isLivePassExpired() {
+        return nanoTime.getAsLong() - livePassStartedAt > LIVE_PASS_TIMEOUT.toNanos();
+    }
 
     /** Begins a live pass that reads everything again. */
     public void beginLive() {
@@ -56,7 +58,9 @@ public final class ReconcileCache {
     }
 
     /** Discards the results of the previous cached pass, so that no live pass reuses them. The mode does not change. */
-    public void beginCachedPass() { cachedPass = new CachedPass(nanoTime.getAsLong(), new ReadResults()); }
+    public void beginCachedPass() {
+        cachedPass = new CachedPass(nanoTime.getAsLong(), new ReadResults());
+    }
 
     /** Begins a live pass directly after a cached pass. It reuses the results of that pass, and is therefore as old. */
     public void beginLiveAfterEvent() {

@@ -36,7 +36,9 @@ public final class SharedReads {
     }
 
     /** Returns the API for one plan of a group and its steps. It keeps the mode that the group's cache has now. */
-    public CachingApi api(ReconcileCache cache) { return new CachingApi(cache.mode(), cache, this); }
+    public CachingApi api(ReconcileCache cache) {
+        return new CachingApi(cache.mode(), cache, this);
+    }
 
     /** Returns whether the informer has the group, and no operator has written its status yet. */
     public boolean isNewGroup(String namespace, String name) {
@@ -58,8 +60,12 @@ public final class SharedReads {
     }
 
     /** Handles an add or update event of the node record informer. */
-    public void onNodeRecordUpdated(ConfigMap record) { nodeRecords.onUpdated(record); }
+    public void onNodeRecordUpdated(ConfigMap record) {
+        nodeRecords.onUpdated(record);
+    }
 
     /** Handles a delete event of the node record informer. */
-    public void onNodeRecordDeleted(ConfigMap record) { nodeRecords.onDeleted(record); }
+    public void onNodeRecordDeleted(ConfigMap record) {
+        nodeRecords.onDeleted(record);
+    }
 }

@@ -8,10 +8,13 @@ import io.fabric8.kubernetes.client.http.HttpResponse;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** Sends JSON Patches. The client's own way reads each object first, which the patch itself tests already. */
+/**
+ * Sends a JSON Patch in a single request. The fabric8 client would read the object first, which the patch's {@code test}
+ * operations make unnecessary.
+ */
 final class JsonPatches {
 
-    private static final String TYPE = "application/json-patch+json";
+    private static final String CONTENT_TYPE = "application/json-patch+json";
 
     private final KubernetesClient client;
 
@@ -20,21 +23,21 @@ final class JsonPatches {
     }
 
     /**
-     * Returns the object as it is now.
+     * Returns the patched object.
      *
-     * @param path of the object, below the API server's address
-     * @throws KubernetesClientException as the client's own calls do
+     * @param path the object's path, relative to the API server's URL
+     * @throws KubernetesClientException in the same cases as the client's own calls
      */
     <T> T send(String path, String patch, Class<T> kind) {
         var http = client.getHttpClient();
-        var request = http.newHttpRequestBuilder().uri(client.getMasterUrl() + path).patch(TYPE, patch)
+        var request = http.newHttpRequestBuilder().uri(client.getMasterUrl() + path).patch(CONTENT_TYPE, patch)
                 .timeout(client.getConfiguration().getRequestTimeout(), TimeUnit.MILLISECONDS).build();
         try {
-            var answer = http.sendAsync(request, String.class).get();
-            if (!answer.isSuccessful()) {
-                throw new KubernetesClientException(status(answer));
+            var response = http.sendAsync(request, String.class).get();
+            if (!response.isSuccessful()) {
+                throw new KubernetesClientException(status(response));
             }
-            return client.getKubernetesSerialization().unmarshal(answer.body(), kind);
+            return client.getKubernetesSerialization().unmarshal(response.body(), kind);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw KubernetesClientException.launderThrowable(e);
@@ -43,16 +46,18 @@ final class JsonPatches {
         }
     }
 
-    /** A proxy on the way may say no in other words than the API server. */
-    private Status status(HttpResponse<String> answer) {
+    /** Converts an error response to a Status. An error from a proxy may have a body that is not a Status. */
+    private Status status(HttpResponse<String> response) {
         try {
-            var status = client.getKubernetesSerialization().unmarshal(answer.body(), Status.class);
+            var status = client.getKubernetesSerialization().unmarshal(response.body(), Status.class);
             if (status != null && status.getMessage() != null) {
-                return new StatusBuilder(status).withCode(answer.code()).build();
+                return new StatusBuilder(status).withCode(response.code()).build();
             }
         } catch (IllegalArgumentException | KubernetesClientException _) {
-            // It is told as it came.
+            // The raw body is reported below.
         }
-        return new StatusBuilder().withCode(answer.code()).withMessage(answer.code() + ": " + answer.body()).build();
+        return new StatusBuilder().withCode(response.code())
+                .withMessage("The patch request failed with HTTP status " + response.code() + ": " + response.body())
+                .build();
     }
 }

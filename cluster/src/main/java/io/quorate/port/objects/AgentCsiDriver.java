@@ -6,32 +6,33 @@ import io.quorate.port.AdmissionApi;
 import java.util.Optional;
 
 /**
- * The chart's CSIDriver: by a volume of this kind a pod waits for its node's agent. New pods get one once it says that agents are
- * there; so where a cluster runs none of them, no pod waits.
+ * The chart's CSIDriver, which the node agent implements. A pod with an inline volume of this driver cannot start until the
+ * agent on its node has published the volume. New pods get the volume only once the CSIDriver is annotated, which happens when
+ * the first agent connects. In a cluster that has never run an agent, no pod waits for one.
  */
 public final class AgentCsiDriver {
 
     private static final String NAME = "quorate.io";
-    /** The policy quorate-votes looks at it, too. */
+    /** The admission policy quorate-votes reads this annotation too. */
     private static final String ANNOTATION = "quorate.io/agents";
-    private static final String HEARD = "heard";
+    private static final String ENABLED = "heard";
 
     private AgentCsiDriver() {}
 
-    /** Whether new pods are to wait for agents. */
+    /** Returns whether new pods get the agent volume. */
     public static boolean isEnabled(AdmissionApi api) {
         return api.csiDriver(NAME).map(d -> d.getMetadata().getAnnotations())
-                .filter(a -> HEARD.equals(a.get(ANNOTATION))).isPresent();
+                .filter(a -> ENABLED.equals(a.get(ANNOTATION))).isPresent();
     }
 
-    /** An agent was heard: each one that begins anew says so, and mostly that is known. */
+    /** Makes new pods get the agent volume. This is called whenever an agent starts, so the annotation usually exists already. */
     public static void enable(AdmissionApi api) {
         if (!isEnabled(api)) {
-            api.annotateCsiDriver(NAME, ANNOTATION, HEARD);
+            api.annotateCsiDriver(NAME, ANNOTATION, ENABLED);
         }
     }
 
-    /** Whether a pod waits for the agent of its node. */
+    /** Returns whether the pod has the agent volume, and therefore starts only with the agent on its node. */
     public static boolean hasAgentVolume(Pod pod) {
         return pod.getSpec().getVolumes().stream().anyMatch(AgentCsiDriver::isAgentVolume);
     }

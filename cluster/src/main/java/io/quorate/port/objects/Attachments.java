@@ -10,24 +10,31 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Objects;
 
-/** Volumes that a storage gives to one node at a time, and can take away from it. */
+/**
+ * Finds and deletes VolumeAttachments. They represent CSI volumes that the storage system attaches to a node and can detach
+ * from it.
+ */
 public final class Attachments {
 
-    /** The attacher sets one where there is something to detach. */
-    private static final String ATTACHER = "external-attacher/";
+    /** The CSI external-attacher adds this finalizer only if the driver really has something to detach. */
+    private static final String ATTACHER_FINALIZER_PREFIX = "external-attacher/";
 
     private Attachments() {}
 
-    /** Whether a pod's node loses the volume with its attachment: there are drivers that only pretend to attach. */
+    /**
+     * Returns whether deleting the VolumeAttachment cuts the pod's node off from the volume. Some drivers attach only
+     * nominally.
+     */
     public static boolean isDetachable(ApiReader api, Pod pod, CSIPersistentVolumeSource volume) {
         return api.volumeAttachment(name(volume, pod))
-                .filter(a -> a.getMetadata().getFinalizers().stream().anyMatch(f -> f.startsWith(ATTACHER)))
+                .filter(a -> a.getMetadata().getFinalizers().stream()
+                        .anyMatch(f -> f.startsWith(ATTACHER_FINALIZER_PREFIX)))
                 .isPresent();
     }
 
     /**
-     * Takes the volumes of a pod away from its node: what is still on its way from there does not arrive any more, and the next node
-     * need not wait for six minutes.
+     * Detaches the pod's volumes from its node. Writes that are still in flight from that node no longer reach the volumes, and
+     * the next node need not wait six minutes for Kubernetes to force the detach.
      */
     public static void detachAll(Api api, Pod pod) {
         ClaimedVolumes.volumes(api, ClaimedVolumes.claims(api, pod)).map(v -> v.getSpec().getCsi())
@@ -35,12 +42,12 @@ public final class Attachments {
                 .map(v -> name(v, pod)).forEach(api::deleteVolumeAttachment);
     }
 
-    /** As the controller manager names them. */
+    /** Computes the VolumeAttachment's name in the same way as kube-controller-manager. */
     private static String name(CSIPersistentVolumeSource volume, Pod pod) {
         try {
-            var whole = volume.getVolumeHandle() + volume.getDriver() + pod.getSpec().getNodeName();
+            var identity = volume.getVolumeHandle() + volume.getDriver() + pod.getSpec().getNodeName();
             return "csi-" + HexFormat.of().formatHex(
-                    MessageDigest.getInstance("SHA-256").digest(whole.getBytes(StandardCharsets.UTF_8)));
+                    MessageDigest.getInstance("SHA-256").digest(identity.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }

@@ -9,7 +9,7 @@ import io.quorate.port.ApiReader;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** From a pod to the volumes that it claims, as far as they are there. */
+/** Resolves a pod's PersistentVolumeClaims and their PersistentVolumes. Missing and unbound ones are skipped. */
 public final class ClaimedVolumes {
 
     private ClaimedVolumes() {}

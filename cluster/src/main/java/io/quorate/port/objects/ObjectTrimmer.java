@@ -11,52 +11,53 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Objects without what nobody here asks for: of thousands the operator remembers the last answer. Who wrote which field is more
- * than half of most, and matters for a pod's phase alone.
+ * Removes the fields that the operator never reads, because it caches thousands of objects. The managed fields alone are more
+ * than half of most objects, and matter only for a pod's phase. Objects are modified in place.
  */
 public final class ObjectTrimmer {
 
     private ObjectTrimmer() {}
 
-    /** What the API server has answered: an object, several, or something else. */
-    public static <T> T trimResponse(T answer) {
-        switch (answer) {
+    /** Trims an API response, which may be an object or a collection of objects. Other values are returned unchanged. */
+    public static <T> T trimResponse(T response) {
+        switch (response) {
             case HasMetadata object -> trim(object);
             case Collection<?> all -> all.forEach(ObjectTrimmer::trimResponse);
             case null, default -> {
             }
         }
-        return answer;
+        return response;
     }
 
     public static <R extends HasMetadata> R trim(R object) {
         object.getMetadata().setManagedFields(object instanceof Pod pod ? StatusWriters.trimmed(pod) : null);
         if (object instanceof Node node && node.getStatus() != null) {
-            reduce(node.getStatus());
+            trimFields(node.getStatus());
         }
         if (object instanceof Pod pod && pod.getSpec() != null) {
-            reduce(pod.getSpec());
+            trimFields(pod.getSpec());
         }
-        // What a workload runs is nothing to this operator; only whose pods they are.
+        // Only the labels of a pod template matter, because they name the group.
         PodTemplates.of(object).ifPresent(t -> t.setSpec(null));
         return object;
     }
 
-    /** The images that a node has are most of it. */
-    private static void reduce(NodeStatus status) {
+    /** The list of images is the largest part of a Node. */
+    private static void trimFields(NodeStatus status) {
         status.setImages(null);
         status.setRuntimeHandlers(null);
         status.setVolumesAttached(null);
         status.setVolumesInUse(null);
     }
 
-    /** What it asks of its node is left, not what it does there. */
-    private static void reduce(PodSpec spec) {
+    /** Keeps the fields that matter for scheduling and shared storage, and drops those that describe how the containers run. */
+    private static void trimFields(PodSpec spec) {
         spec.setVolumes(spec.getVolumes().stream().filter(v -> !UnsharedVolumes.isUnshared(v)).toList());
-        Stream.of(spec.getInitContainers(), spec.getContainers()).flatMap(List::stream).forEach(ObjectTrimmer::reduce);
+        Stream.of(spec.getInitContainers(), spec.getContainers()).flatMap(List::stream)
+                .forEach(ObjectTrimmer::trimFields);
     }
 
-    private static void reduce(Container container) {
+    private static void trimFields(Container container) {
         container.setEnv(List.of());
         container.setEnvFrom(List.of());
         container.setCommand(List.of());

@@ -4,12 +4,12 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.quorate.api.v1alpha1.Names;
 import java.util.Optional;
 
-/** Which of several operators in a cluster looks after a NodeFence or FencingMethod. */
+/** Decides which operator manages a NodeFence or FencingMethod in a cluster with several installations. */
 public final class OperatorScope {
 
     private OperatorScope() {}
 
-    /** Whether it is the one of this namespace: an object that names none is for all of them. */
+    /** Returns whether the operator in this namespace manages the object. An object without the operator label belongs to all. */
     public static boolean isManagedBy(String namespace, HasMetadata object) {
         return Optional.ofNullable(object.getMetadata().getLabels()).map(l -> l.get(Names.OPERATOR_LABEL))
                 .filter(n -> !n.equals(namespace)).isEmpty();

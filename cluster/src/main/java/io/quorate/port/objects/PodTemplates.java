@@ -17,7 +17,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobTemplateSpec;
 import io.quorate.api.v1alpha1.Names;
 import java.util.Optional;
 
-/** By what a workload makes its pods. */
+/** Extracts the pod template from a workload of any supported kind. */
 public final class PodTemplates {
 
     private PodTemplates() {}
@@ -34,7 +34,7 @@ public final class PodTemplates {
         };
     }
 
-    /** The group that its next pod will be of. */
+    /** Returns the group that the workload's pod template names in its labels. */
     public static Optional<String> group(HasMetadata workload) {
         return of(workload).map(PodTemplateSpec::getMetadata).map(ObjectMeta::getLabels)
                 .map(l -> l.get(Names.GROUP_LABEL)).filter(g -> !g.isEmpty());

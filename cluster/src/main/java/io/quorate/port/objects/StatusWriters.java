@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Who wrote a pod's status: its phase proves something only where a kubelet stands behind it. */
+/** Finds the field managers of a pod's status. The phase proves that a pod has stopped only if a kubelet wrote it. */
 public final class StatusWriters {
 
-    private static final FieldsV1 PHASE = new FieldsV1Builder()
+    private static final FieldsV1 PHASE_FIELD = new FieldsV1Builder()
             .withAdditionalProperties(Map.of("f:status", Map.of("f:phase", Map.of()))).build();
 
     private StatusWriters() {}
@@ -27,9 +27,9 @@ public final class StatusWriters {
                 && status.containsKey("f:phase");
     }
 
-    /** Without the other fields that they wrote. */
+    /** Returns the managers of the status, each with no other field than the phase. */
     static List<ManagedFieldsEntry> trimmed(Pod pod) {
         return of(pod).map(m -> new ManagedFieldsEntryBuilder().withManager(m.getManager()).withTime(m.getTime())
-                .withSubresource(m.getSubresource()).withFieldsV1(ownsPhase(m) ? PHASE : null).build()).toList();
+                .withSubresource(m.getSubresource()).withFieldsV1(ownsPhase(m) ? PHASE_FIELD : null).build()).toList();
     }
 }

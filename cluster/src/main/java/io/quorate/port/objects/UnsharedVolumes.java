@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Volumes that begin anew with each pod, or belong to its node: no other node ever writes there. */
+/** Recognizes the volumes in a pod spec that two nodes never write: read-only ones, and those that belong to one pod or node. */
 final class UnsharedVolumes {
 
     private UnsharedVolumes() {}

@@ -24,7 +24,7 @@ class NodeLoadsTest {
     KubernetesMockServer server;
 
     private final AtomicLong nanoTime = new AtomicLong();
-    
+
     private NodeLoads loads;
 
     @BeforeEach

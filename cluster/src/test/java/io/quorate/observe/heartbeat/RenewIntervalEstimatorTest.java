@@ -9,40 +9,42 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** By its Lease each node renews every 10 s. */
+/** The Lease declares an interval of 10 s in all cases. The first column lists the renewal times in seconds. */
 class RenewIntervalEstimatorTest {
 
     private static final ZonedDateTime START = ZonedDateTime.of(2026, 1, 1, 0, 0, 0, 0, ZoneOffset.UTC);
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            0 60 120         | 10 | too few are known
-            0 60 120 180     | 60 | it renews less often than its Lease says
-            0 60 120 180 185 | 60 | its kubelet has started anew, and renewed at once
-            0 60 70 80 90    | 10 | it renews as often as it says
-            0 10 20 30 55    | 10 | one was late
+            0 60 120         | 10 | there are too few samples
+            0 60 120 180     | 60 | the node renews less often than its Lease declares
+            0 60 120 180 185 | 60 | the kubelet restarted and renewed immediately
+            0 60 70 80 90    | 10 | the node renews as declared
+            0 10 20 30 55    | 10 | one renewal was late
             """)
-    void a_node_renews_as_often_as_its_last_renewals_say(String renewals, int interval, String why) {
-        assertThat(told(renewals).interval(Duration.ofSeconds(10))).as(why).isEqualTo(Duration.ofSeconds(interval));
+    void the_interval_follows_the_recent_renewals(String renewals, int interval, String why) {
+        assertThat(estimator(renewals).interval(Duration.ofSeconds(10))).as(why)
+                .isEqualTo(Duration.ofSeconds(interval));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            0            | 10 | nothing else is known
-            0 60         | 60 | it may be its usual time
-            0 60 65      | 60 | its kubelet may have started anew just then
-            0 60 70 80   | 10 | enough are known
-            0 60 120 180 | 60 | enough are known, and it is
+            0            | 10 | there is no sample
+            0 60         | 60 | the gap may be the regular one
+            0 60 65      | 60 | the kubelet may have restarted at 65 s
+            0 60 70 80   | 10 | enough samples refute the long gap
+            0 60 120 180 | 60 | enough samples confirm the long gap
             """)
-    void as_long_as_few_renewals_are_known_each_may_have_come_in_time(String renewals, int interval, String why) {
-        assertThat(told(renewals).maxPlausibleInterval(Duration.ofSeconds(10))).as(why).isEqualTo(Duration.ofSeconds(interval));
+    void with_few_samples_any_gap_may_be_the_regular_one(String renewals, int interval, String why) {
+        assertThat(estimator(renewals).maxPlausibleInterval(Duration.ofSeconds(10))).as(why)
+                .isEqualTo(Duration.ofSeconds(interval));
     }
 
-    private static RenewIntervalEstimator told(String renewals) {
-        var pace = RenewIntervalEstimator.UNKNOWN;
+    private static RenewIntervalEstimator estimator(String renewals) {
+        var estimator = RenewIntervalEstimator.UNKNOWN;
         for (var second : renewals.split(" ")) {
-            pace = pace.withWatchEvent(Optional.of(START.plusSeconds(Long.parseLong(second))));
+            estimator = estimator.withWatchEvent(Optional.of(START.plusSeconds(Long.parseLong(second))));
         }
-        return pace;
+        return estimator;
     }
 }

@@ -54,7 +54,8 @@ class PodTimesTest {
 
         var jumped = NOW.plusSeconds(3600);
         assertThat(
-                times.withTimes("db", List.of(pod("1", 30, jumped)), jumped, time.get(), time.get()).getFirst().deletedAt())
+                times.withTimes("db", List.of(pod("1", 30, jumped)), jumped, time.get(), time.get()).getFirst()
+                        .deletedAt())
                 .contains(jumped.plusSeconds(30));
     }
 
@@ -66,7 +67,8 @@ class PodTimesTest {
         heartbeats.contact();
 
         assertThat(times
-                .withTimes("db", List.of(pod("1", 30, NOW.plusSeconds(100))), NOW.plusSeconds(100), time.get(), time.get())
+                .withTimes("db", List.of(pod("1", 30, NOW.plusSeconds(100))), NOW.plusSeconds(100), time.get(),
+                        time.get())
                 .getFirst()
                 .deletedAt()).contains(NOW.plusSeconds(130));
     }
@@ -147,7 +149,8 @@ class PodTimesTest {
         pass(seconds);
         var now = NOW.plusSeconds(seconds);
         return Duration.between(NOW,
-                times.withTimes(group, List.of(pod(uid, grace, now)), now, time.get(), time.get()).getFirst().deletedAt()
+                times.withTimes(group, List.of(pod(uid, grace, now)), now, time.get(), time.get()).getFirst()
+                        .deletedAt()
                         .orElseThrow())
                 .toSeconds();
     }

@@ -20,8 +20,8 @@ class SharedVolumesTest {
 
     KubernetesClient client;
 
-    /** As the operator knows the pod: of volumes that are its own nothing is kept. */
-    private boolean shared(String volume) {
+    /** Reads the pod as the operator does, which trims its unshared inline volumes. */
+    private boolean isShared(String volume) {
         client.resource(Manifests.read("""
                 apiVersion: v1
                 kind: Pod
@@ -42,8 +42,8 @@ class SharedVolumesTest {
             'nfs: {server: nas, path: /}'                                    | true
             'iscsi: {targetPortal: san, iqn: x, lun: 0}'                     | true
             """)
-    void a_volume_that_the_pod_names_itself(String volume, boolean shared) {
-        assertThat(shared(volume)).isEqualTo(shared);
+    void an_inline_volume_is_shared_if_other_nodes_can_write_it(String volume, boolean shared) {
+        assertThat(isShared(volume)).isEqualTo(shared);
     }
 
     @ParameterizedTest
@@ -56,10 +56,11 @@ class SharedVolumesTest {
             ReadWriteOnce    | 'nfs: {server: nas, path: /}'                       | true
             ReadWriteOnce    | 'local: {path: /data}'                              | false
             """)
-    void a_volume_that_the_pod_claims(String mode, String source, boolean shared) {
-        attached("csi-964e509f1603063fd701b90fb34bdff3ceba797077c1304e588bb18f8dc5ac69",
+    void a_claimed_volume_is_shared_unless_it_is_local_or_attached_to_one_node(String mode, String source,
+            boolean shared) {
+        createAttachment("csi-964e509f1603063fd701b90fb34bdff3ceba797077c1304e588bb18f8dc5ac69",
                 "external-attacher/disk-example-com");
-        attached("csi-90b94ce40b34a80e4d3f37046b0bce5c5a63e98250c27f6c728cf01e5bef886c");
+        createAttachment("csi-90b94ce40b34a80e4d3f37046b0bce5c5a63e98250c27f6c728cf01e5bef886c");
         client.resource(Manifests.read("""
                 apiVersion: v1
                 kind: PersistentVolume
@@ -73,15 +74,15 @@ class SharedVolumesTest {
                 spec: {volumeName: disk}
                 """, PersistentVolumeClaim.class)).create();
 
-        assertThat(shared("persistentVolumeClaim: {claimName: data}")).isEqualTo(shared);
+        assertThat(isShared("persistentVolumeClaim: {claimName: data}")).isEqualTo(shared);
     }
 
     @Test
-    void of_a_claim_that_is_gone_nobody_knows() {
-        assertThat(shared("persistentVolumeClaim: {claimName: gone}")).isTrue();
+    void a_missing_claim_counts_as_shared() {
+        assertThat(isShared("persistentVolumeClaim: {claimName: gone}")).isTrue();
     }
 
-    private void attached(String attachment, String... finalizers) {
+    private void createAttachment(String attachment, String... finalizers) {
         client.resource(Manifests.read("""
                 apiVersion: storage.k8s.io/v1
                 kind: VolumeAttachment

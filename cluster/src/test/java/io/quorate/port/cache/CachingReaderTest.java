@@ -136,7 +136,8 @@ class CachingReaderTest {
                 + " labels: {quorate.io/record: node}}\ndata: {a: '1'}").create();
         var before = readNodeRecord().orElseThrow();
 
-        group.shared.api(new ReconcileCache(group.nanoTime::get)).update(before.edit().withData(Map.of("a", "2")).build());
+        group.shared.api(new ReconcileCache(group.nanoTime::get))
+                .update(before.edit().withData(Map.of("a", "2")).build());
 
         assertThat(readNodeRecord().orElseThrow().getData()).isEqualTo(Map.of("a", "2"));
     }

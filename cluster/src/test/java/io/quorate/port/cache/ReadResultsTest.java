@@ -27,8 +27,10 @@ class ReadResultsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({"running, , 0, false, true", "terminating, 2026-01-01T00:00:00Z, 30, false, true",
-            "held by a finalizer, 2026-01-01T00:00:00Z, 0, true, true", "deleted, 2026-01-01T00:00:00Z, 0, false, false"})
-    void a_written_pod_replaces_earlier_results(String state, String deleted, long grace, boolean held, boolean exists) {
+            "held by a finalizer, 2026-01-01T00:00:00Z, 0, true, true",
+            "deleted, 2026-01-01T00:00:00Z, 0, false, false"})
+    void a_written_pod_replaces_earlier_results(String state, String deleted, long grace, boolean held,
+            boolean exists) {
         results.put(PODS, List.of(pod("1")));
         var written = pod("2").edit().editMetadata().withDeletionTimestamp(deleted)
                 .withDeletionGracePeriodSeconds(grace).withFinalizers(held ? List.of("a/b") : List.of()).endMetadata()

@@ -22,18 +22,18 @@ class KubernetesApiTest {
     KubernetesMockServer server;
 
     @Test
-    void what_another_operator_can_fence_this_one_cannot() {
-        method("of-all", "{}");
-        method("own", "{quorate.io/operator: quorate-system}");
-        method("others", "{quorate.io/operator: elsewhere}");
+    void fencing_methods_of_another_operator_are_not_listed() {
+        createMethod("unlabelled", "{}");
+        createMethod("own", "{quorate.io/operator: quorate-system}");
+        createMethod("others", "{quorate.io/operator: elsewhere}");
 
         assertThat(new KubernetesApi(client, "quorate-system").fencingMethods())
-                .extracting(m -> m.getMetadata().getName()).containsExactlyInAnyOrder("of-all", "own");
+                .extracting(m -> m.getMetadata().getName()).containsExactlyInAnyOrder("unlabelled", "own");
     }
 
-    /** Many groups keep a node's answer for a while, and real nodes have hundreds of images. */
+    /** Many groups cache a Node, and a real Node lists hundreds of images. */
     @Test
-    void a_node_comes_without_its_images() {
+    void a_node_is_trimmed_of_its_images() {
         client.resource("""
                 apiVersion: v1
                 kind: Node
@@ -46,9 +46,9 @@ class KubernetesApiTest {
                 .satisfies(s -> assertThat(s.getNodeInfo().getBootID()).isEqualTo("boot-1"));
     }
 
-    /** The last answers are kept of thousands. Who wrote the status tells whether the pod has stopped. */
+    /** Thousands of pods are cached. The managers of the status stay, because they decide whether the phase proves a stop. */
     @Test
-    void a_pod_comes_without_what_it_does_on_its_node() {
+    void a_pod_is_trimmed_to_the_fields_that_the_operator_reads() {
         client.resource("""
                 apiVersion: v1
                 kind: Pod
@@ -76,7 +76,7 @@ class KubernetesApiTest {
         });
     }
 
-    /** The client's own way would read it before. */
+    /** The fabric8 client would read the pod first. */
     @Test
     void a_patch_is_one_request() {
         client.pods().inNamespace("shop").resource(new PodBuilder().withNewMetadata().withName("db-0").endMetadata()
@@ -92,12 +92,12 @@ class KubernetesApiTest {
     }
 
     @Test
-    void a_patch_that_is_refused_says_why() {
+    void a_rejected_patch_keeps_its_status_code() {
         assertThatThrownBy(() -> new KubernetesApi(client, "quorate-system").patchPod("shop", "gone", "[]"))
                 .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.overtaken()).isTrue());
     }
 
-    private void method(String name, String labels) {
+    private void createMethod(String name, String labels) {
         client.resource(Manifests.read("""
                 apiVersion: quorate.io/v1alpha1
                 kind: FencingMethod

@@ -13,7 +13,7 @@ class RequestMeterTest {
             "/apis/quorate.io/v1alpha1/namespaces/shop/resourcegroups/db, resourcegroups",
             "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases, leases",
             "/apis/self-node-remediation.medik8s.io/v1alpha1, other", "/version, other"})
-    void requests_are_counted_by_the_kind_of_object_and_not_by_its_name(String path, String resource) {
+    void requests_are_labelled_with_the_resource_and_not_the_object_name(String path, String resource) {
         assertThat(RequestMeter.resource(path)).isEqualTo(resource);
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class OperatorScopeTest {
 
     @Test
-    void what_names_another_operator_is_left_to_it() {
+    void an_object_labelled_for_another_operator_is_not_managed() {
         var method = new FencingMethod();
         method.setMetadata(new ObjectMeta());
         assertThat(OperatorScope.isManagedBy("quorate-system", method)).isTrue();

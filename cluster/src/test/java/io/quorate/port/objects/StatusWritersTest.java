@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 
 class StatusWritersTest {
 
-    /** Whoever creates a pod may call himself a kubelet, and send a phase that the API server ignores. */
+    /** Any client that creates a pod can use the field manager name kubelet, and send a phase that the API server ignores. */
     @Test
-    void who_wrote_the_pod_and_not_its_status_does_not_count() {
+    void only_managers_of_the_status_subresource_count() {
         var pod = Manifests.read("""
                 apiVersion: v1
                 kind: Pod

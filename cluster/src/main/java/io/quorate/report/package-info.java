@@ -1,0 +1,4 @@
+/**
+ * Publishes the results of planning as status, Kubernetes events and metrics.
+ */
+package io.quorate.report;
