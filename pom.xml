@@ -224,6 +224,11 @@
         <version>${josdk.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.javaoperatorsdk</groupId>
+        <artifactId>micrometer-support</artifactId>
+        <version>${josdk.version}</version>
+      </dependency>
+      <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>generator-annotations</artifactId>
         <version>${crd-generator.version}</version>

@@ -26,6 +26,10 @@
       <artifactId>operator-framework</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.javaoperatorsdk</groupId>
+      <artifactId>micrometer-support</artifactId>
+    </dependency>
+    <dependency>
       <!-- The JDK has no API that issues certificates. -->
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>

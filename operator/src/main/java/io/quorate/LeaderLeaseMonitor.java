@@ -16,70 +16,75 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who leads, while somebody does: a holder that is gone is struck out, and then another can lead at once. By itself the SDK waits until
- * the time that the holder has noted lies long enough before its own: the later, the more the clocks of two nodes differ.
+ * Polls the leader election Lease on a standby replica, and clears its holder when the holder has stopped renewing it, so that a replica
+ * can acquire it immediately. The SDK's elector compares the holder's renew time with its own clock instead, so clock skew between two
+ * nodes would delay the takeover.
  */
 final class LeaderLeaseMonitor implements AutoCloseable {
 
-    /** How often a leader renews it, and each other one looks. */
+    /** How often the leader renews the Lease, and how often a standby polls it. */
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderLeaseMonitor.class);
-    /** So many looks one after the other find it as it was, and its holder is gone. Those that the API server does not answer don't count. */
-    private static final int LOOKS = 7;
+    /** The holder counts as dead after this many consecutive polls found the Lease unchanged. Failed polls do not count. */
+    private static final int MAX_UNCHANGED_POLLS = 7;
 
     private final Resource<Lease> lease;
     private final String identity;
-    private final ScheduledExecutorService clock = Executors
-            .newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("lead").factory());
-    private String version = "";
-    private int unchanged;
+    private final ScheduledExecutorService poller = Executors
+            .newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("leader-lease").factory());
+    private String lastResourceVersion = "";
+    private int unchangedPolls;
 
-    /** @param identity of this operator, should it hold it */
+    /** @param identity the holder identity that this replica writes to the Lease when it is the leader */
     LeaderLeaseMonitor(KubernetesClient client, String namespace, String name, String identity) {
         lease = client.leases().inNamespace(namespace).withName(name);
         this.identity = identity;
     }
 
-    /** Looks until it is closed, or held by this operator. */
-    void watch() {
-        var _ = clock.scheduleWithFixedDelay(this::look, INTERVAL.toMillis(), INTERVAL.toMillis(),
+    /** Polls in the background until this monitor is closed or this replica holds the Lease. */
+    void start() {
+        var _ = poller.scheduleWithFixedDelay(this::poll, INTERVAL.toMillis(), INTERVAL.toMillis(),
                 TimeUnit.MILLISECONDS);
     }
 
-    private void look() {
+    private void poll() {
         try {
-            found(lease.get());
+            check(lease.get());
         } catch (RuntimeException e) {
-            // Else this would have been the last look.
-            LOG.debug("the Lease is not read: {}", e.toString());
+            // An exception that escaped would cancel all further polls.
+            LOG.debug("Cannot check the leader Lease; retrying: {}", e.toString());
         }
     }
 
-    private void found(Lease now) {
-        if (now == null || holder(now).isEmpty()) {
+    private void check(Lease current) {
+        if (current == null || holder(current).isEmpty()) {
             return;
         }
-        if (holder(now).equals(Optional.of(identity))) {
-            clock.shutdown();
+        if (holder(current).equals(Optional.of(identity))) {
+            poller.shutdown();
             return;
         }
-        var same = now.getMetadata().getResourceVersion().equals(version);
-        unchanged = same ? unchanged + 1 : 0;
-        version = now.getMetadata().getResourceVersion();
-        if (unchanged >= LOOKS) {
-            LOG.info("{} leads no more: it has not renewed its Lease", holder(now).orElseThrow());
-            free(now);
+        var same = current.getMetadata().getResourceVersion().equals(lastResourceVersion);
+        unchangedPolls = same ? unchangedPolls + 1 : 0;
+        lastResourceVersion = current.getMetadata().getResourceVersion();
+        if (unchangedPolls >= MAX_UNCHANGED_POLLS) {
+            LOG.info("The leader {} has stopped renewing its Lease; releasing the Lease for a new election",
+                    holder(current).orElseThrow());
+            clearHolder(current);
         }
     }
 
-    /** Another replica can lead at once then. The SDK's elector means to do that, too, but its patch leaves the holder as it is. */
-    void giveBack() {
+    /**
+     * Releases the Lease if this replica holds it, so that another replica can take over immediately. The SDK's elector also tries to, but
+     * its patch leaves the holder unchanged.
+     */
+    void release() {
         try {
             Optional.ofNullable(lease.get()).filter(l -> holder(l).equals(Optional.of(identity)))
-                    .ifPresent(this::free);
+                    .ifPresent(this::clearHolder);
         } catch (KubernetesClientException e) {
-            LOG.info("the Lease is not given back, and runs out: {}", e.getMessage());
+            LOG.info("Cannot release the leader Lease; another replica takes over when it expires: {}", e.getMessage());
         }
     }
 
@@ -87,12 +92,12 @@ final class LeaderLeaseMonitor implements AutoCloseable {
         return Optional.ofNullable(lease.getSpec()).map(LeaseSpec::getHolderIdentity).filter(h -> !h.isEmpty());
     }
 
-    /** Unless somebody has changed it since. */
-    private void free(Lease held) {
+    /** The patch carries the resource version, so it fails with a conflict if the Lease has changed since it was read. */
+    private void clearHolder(Lease held) {
         lease.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"resourceVersion\": \""
                 + held.getMetadata().getResourceVersion() + "\"}, \"spec\": {\"holderIdentity\": null}}");
     }
 
     @Override
-    public void close() { clock.shutdownNow(); }
+    public void close() { poller.shutdownNow(); }
 }

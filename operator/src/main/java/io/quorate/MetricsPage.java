@@ -8,10 +8,11 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorate.report.StatusGauges;
+import io.quorate.version.Version;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What Prometheus reads: what was counted since the start, and how all stands now. */
+/** Renders {@code /metrics}: the meters of Micrometer's global registry, and gauges computed from the objects' statuses at each scrape. */
 final class MetricsPage {
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -21,15 +22,17 @@ final class MetricsPage {
     MetricsPage(LeadershipLoop operators) {
         this.operators = operators;
         Gauge.builder("quorate.leader", operators, o -> o.leads() ? 1 : 0)
-                .description("1 on the replica that looks after groups").register(registry);
+                .description("1 on the replica that is the leader, otherwise 0").register(registry);
         TimeGauge.builder("quorate.api.contact.age", operators, TimeUnit.MILLISECONDS, LeadershipLoop::sinceContact)
-                .description("Since the API server answered last").register(registry);
+                .description("Time since the last response from the API server").register(registry);
+        Gauge.builder("quorate.build.info", () -> 1).tag("version", Version.NUMBER)
+                .description("Always 1; the label is the version of the operator").register(registry);
         new JvmMemoryMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
         Metrics.addRegistry(registry);
     }
 
-    // Two who ask at the same time would find rows missing that are just being replaced.
+    // Synchronized because each scrape replaces the status gauges, and a concurrent scrape would miss some of them.
     synchronized String text() {
         var operator = operators.operator();
         statuses.update(operator.map(QuorateOperator::groups).orElse(List.of()),

@@ -114,7 +114,7 @@ public final class QuorateOperator implements AutoCloseable {
                     .withStopOnInformerErrorDuringStartup(false).withInformerStoppedHandler(this::deaf)
                     .withReconciliationTerminationTimeout(Duration.ofSeconds(5))
                     .withExecutorService(Executors.newVirtualThreadPerTaskExecutor())
-                    .withMetrics(new FinalizerErrorReporter(reporter));
+                    .withMetrics(ReconcileMetrics.with(new FinalizerErrorReporter(reporter)));
             settings.leaseName()
                     .ifPresent(name -> overrider.withLeaderElectionConfiguration(LeaderElectionConfigurationBuilder
                             .aLeaderElectionConfiguration(name).withLeaseNamespace(settings.namespace())
@@ -211,7 +211,7 @@ public final class QuorateOperator implements AutoCloseable {
      */
     public void start() {
         wakeups.tellRecords(reads);
-        lease.ifPresent(LeaderLeaseMonitor::watch);
+        lease.ifPresent(LeaderLeaseMonitor::start);
         try {
             operator.start();
         } catch (OperatorException e) {
@@ -244,7 +244,7 @@ public final class QuorateOperator implements AutoCloseable {
             operator.stop();
         }
         if (led) {
-            lease.ifPresent(LeaderLeaseMonitor::giveBack);
+            lease.ifPresent(LeaderLeaseMonitor::release);
         }
         tellTheRest();
     }
