@@ -37,9 +37,9 @@ final class LeadershipLoop implements AutoCloseable {
                 current.set(operator);
                 operator.start();
                 operator.awaitEnd();
-                LOG.warn("not leading any more: stands by");
+                LOG.warn("This replica has stopped reconciling; it restarts as a standby");
             } catch (KubernetesClientException | OperatorException | ApiException | IllegalStateException e) {
-                LOG.warn("cannot start, tries again: {}", e.getMessage());
+                LOG.warn("Cannot start the operator; retrying: {}", e.getMessage());
             } finally {
                 current.set(null);
             }

@@ -13,8 +13,10 @@ import java.util.function.Supplier;
 /** {@code /healthz} and {@code /readyz} for the kubelet, {@code /leaderz} for people, {@code /metrics} for Prometheus. */
 final class Probes implements AutoCloseable {
 
-    private static final String DEAF = "the API server has not answered for a while, or is not understood: see the log";
-    private static final String UNTRUSTED = "API servers do not trust the webhook yet: see the log";
+    private static final String DEAF = "the API server has not responded recently, or its responses cannot be decoded;"
+            + " see the operator's log";
+    private static final String UNTRUSTED = "the API server does not trust the webhook's certificate yet; see the"
+            + " operator's log";
 
     private final HttpServer server;
 
@@ -28,13 +30,16 @@ final class Probes implements AutoCloseable {
             server = HttpServer.create(new InetSocketAddress(port), 0);
         } catch (IOException e) {
             throw new IllegalArgumentException("QUORATE_HTTP_PORT=" + port + " cannot be used (" + e.getMessage()
-                    + "); choose another, or 0 for any", e);
+                    + "); choose another port, or 0 for any free port", e);
         }
         // Whoever sends half a request must not keep the kubelet waiting.
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         probe("/healthz", () -> operators.healthy() ? "" : DEAF);
         probe("/readyz", () -> !operators.ready() ? DEAF : trusted.getAsBoolean() ? "" : UNTRUSTED);
-        probe("/leaderz", () -> operators.leads() ? "" : "stands by: another replica leads, or none does yet");
+        probe("/leaderz", () -> operators.leads()
+                ? ""
+                : "standby: another replica is the leader, or no leader has"
+                        + " been elected yet");
         server.createContext("/metrics", exchange -> {
             exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
             answer(exchange, HttpURLConnection.HTTP_OK, metrics.get());

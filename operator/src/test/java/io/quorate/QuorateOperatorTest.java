@@ -46,7 +46,7 @@ class QuorateOperatorTest {
                     .waitUntilCondition(g -> g != null && g.getStatus() != null, 20, TimeUnit.SECONDS);
             assertThat(told.getStatus().conditions()).allSatisfy(c -> assertThat(c)
                     .returns("WriteRefused", Condition::getReason)
-                    .returns("the API server refuses what is to be done next: finalizer quorate.io/release: no"
+                    .returns("the API server rejected the operator's next write: finalizer quorate.io/release: no"
                             + " finalizers here", Condition::getMessage));
         }
     }
@@ -70,8 +70,8 @@ class QuorateOperatorTest {
             assertThat(told).extracting(e -> e.getInvolvedObject().getKind()).containsExactlyInAnyOrder("Relocation",
                     "FencingMethod", "NodeFence");
             assertThat(told).allSatisfy(e -> assertThat(e).returns("SpecUnreadable", Event::getReason)
-                    .returns("spec.new is not known; this object is left alone: correct the field, or install the"
-                            + " version that it was written for", Event::getMessage));
+                    .returns("spec.new is not known; Quorate ignores this object. To resume, correct the field, or"
+                            + " install the Quorate version that supports it", Event::getMessage));
         }
     }
 

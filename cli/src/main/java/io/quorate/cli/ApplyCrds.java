@@ -18,70 +18,71 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** This version's CRDs in the cluster, before the operator that needs them; the chart asks for it at an upgrade. */
+/** Applies this version's CRDs. Helm does not upgrade CRDs, so the chart runs this command before it upgrades the operator. */
 @Command(name = "apply-crds", mixinStandardHelpOptions = true, description = {
-        "Bring Quorate's CRDs to this version. Where the cluster has newer ones, they stay.",
-        "helm upgrade does it by itself."})
+        "Upgrade Quorate's CRDs to this version. A CRD that is newer in the cluster is left unchanged.",
+        "helm upgrade runs this command automatically."})
 final class ApplyCrds implements Callable<Integer> {
 
-    private static final String MANAGER = "quorate-apply-crds";
-    /** Of what would be lost, as much is named. */
-    private static final int NAMED = 5;
+    private static final String FIELD_MANAGER = "quorate-apply-crds";
+    /** The maximum number of schema entries that a message lists. */
+    private static final int MAX_LISTED = 5;
 
     @Spec
     private CommandSpec spec;
 
     @ParentCommand
-    private CommandLine line;
+    private CommandLine parent;
 
-    /** One of ours, and whether the cluster has a newer one. */
-    private record Found(CustomResourceDefinition ours, List<String> newer) {}
+    /** A CRD of this version, and the schema entries that only the cluster's copy has. If there are any, that copy is newer. */
+    private record Comparison(CustomResourceDefinition bundled, List<String> newerEntries) {}
 
     @Override
     public Integer call() throws IOException {
-        try (var client = line.client()) {
-            // All are looked at before the first is changed.
-            var found = Stream.of(own(ResourceGroup.class), own(Relocation.class), own(NodeFence.class),
-                    own(FencingMethod.class)).map(ours -> compared(client, ours)).toList();
-            found.forEach(f -> say(f.ours().getMetadata().getName() + ": " + put(client, f)));
+        try (var client = parent.client()) {
+            // Compare all CRDs before applying any, so that an incompatible one leaves the cluster unchanged.
+            var comparisons = Stream.of(load(ResourceGroup.class), load(Relocation.class), load(NodeFence.class),
+                    load(FencingMethod.class)).map(bundled -> compare(client, bundled)).toList();
+            comparisons.forEach(c -> print(c.bundled().getMetadata().getName() + ": " + apply(client, c)));
         }
         return 0;
     }
 
-    private static Found compared(KubernetesClient client, CustomResourceDefinition ours) {
-        var name = ours.getMetadata().getName();
-        var there = client.apiextensions().v1().customResourceDefinitions().withName(name).get();
-        if (there == null) {
-            return new Found(ours, List.of());
+    private static Comparison compare(KubernetesClient client, CustomResourceDefinition bundled) {
+        var name = bundled.getMetadata().getName();
+        var installed = client.apiextensions().v1().customResourceDefinitions().withName(name).get();
+        if (installed == null) {
+            return new Comparison(bundled, List.of());
         }
-        var more = Schema.of(there).beyond(Schema.of(ours));
-        var less = Schema.of(ours).beyond(Schema.of(there));
-        if (!more.isEmpty() && !less.isEmpty()) {
-            throw new IllegalStateException("the CRD " + name + " is of no version before or after this one: it has "
-                    + names(more) + ", and lacks " + names(less)
-                    + ". Nothing was changed. What objects say in fields that"
-                    + " this version does not have would be lost; if that may be, run kubectl apply --server-side"
+        var extra = Schema.of(installed).missingFrom(Schema.of(bundled));
+        var missing = Schema.of(bundled).missingFrom(Schema.of(installed));
+        if (!extra.isEmpty() && !missing.isEmpty()) {
+            throw new IllegalStateException("The CRD " + name + " in the cluster is neither older nor newer than this"
+                    + " version: it has "
+                    + summarize(extra) + ", and lacks " + summarize(missing)
+                    + ". Nothing was changed. Replacing it would drop the values of the fields that this version"
+                    + " lacks; if that is acceptable, run kubectl apply --server-side"
                     + " --force-conflicts -f charts/quorate/crds, and try again");
         }
-        return new Found(ours, more);
+        return new Comparison(bundled, extra);
     }
 
-    private static String put(KubernetesClient client, Found found) {
-        if (!found.newer().isEmpty()) {
-            return "stays, it is newer and has " + names(found.newer());
+    private static String apply(KubernetesClient client, Comparison comparison) {
+        if (!comparison.newerEntries().isEmpty()) {
+            return "unchanged, because the cluster's CRD is newer and has " + summarize(comparison.newerEntries());
         }
-        client.resource(found.ours()).fieldManager(MANAGER).forceConflicts().serverSideApply();
+        client.resource(comparison.bundled()).fieldManager(FIELD_MANAGER).forceConflicts().serverSideApply();
         return "applied";
     }
 
-    private void say(String what) { spec.commandLine().getOut().println(what); }
+    private void print(String line) { spec.commandLine().getOut().println(line); }
 
-    private static String names(List<String> words) {
-        return String.join(", ", words.stream().limit(NAMED).toList())
-                + (words.size() > NAMED ? " and " + (words.size() - NAMED) + " more" : "");
+    private static String summarize(List<String> entries) {
+        return String.join(", ", entries.stream().limit(MAX_LISTED).toList())
+                + (entries.size() > MAX_LISTED ? " and " + (entries.size() - MAX_LISTED) + " more" : "");
     }
 
-    private static CustomResourceDefinition own(Class<? extends CustomResource<?, ?>> kind) throws IOException {
+    private static CustomResourceDefinition load(Class<? extends CustomResource<?, ?>> kind) throws IOException {
         var name = "/META-INF/quorate/" + CustomResource.getCRDName(kind) + ".yaml";
         try (var yaml = Objects.requireNonNull(kind.getResourceAsStream(name), name)) {
             return Serialization.unmarshal(yaml, CustomResourceDefinition.class);

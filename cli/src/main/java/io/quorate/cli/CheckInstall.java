@@ -14,68 +14,68 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Whether groups would be looked after; the chart's test asks. */
+/** Checks that the operator has a leader and that admission adds the scheduling gate. {@code helm test} runs this command. */
 @Command(name = "check-install", mixinStandardHelpOptions = true, description = {
-        "Say whether Quorate works: an operator leads, and new pods of groups are put behind the gate."})
+        "Check that Quorate works: the operator has a leader, and new pods of groups get the scheduling gate."})
 final class CheckInstall implements Callable<Integer> {
 
-    private static final Duration LOOKS = Duration.ofSeconds(1);
-    /** So long an operator leads without a word: once for it to renew its Lease, and once for another to take it over. */
-    private static final Duration PATIENCE = Duration.ofSeconds(15).multipliedBy(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    /** Two Lease durations: one for the leader to renew the Lease, and one for a standby to take it over. */
+    private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(15).multipliedBy(2);
 
     @Spec
     private CommandSpec spec;
 
     @ParentCommand
-    private CommandLine line;
+    private CommandLine parent;
 
-    @Option(names = "--operator-namespace", paramLabel = "NAME", defaultValue = "quorate-system", description = "Where Quorate is installed. Default: ${DEFAULT-VALUE}")
-    private String installed;
+    @Option(names = "--operator-namespace", paramLabel = "NAME", defaultValue = "quorate-system", description = "The namespace in which Quorate is installed. Default: ${DEFAULT-VALUE}")
+    private String operatorNamespace;
 
-    @Option(names = "--lease", paramLabel = "NAME", defaultValue = "quorate", description = "Lease by which the operators elect their leader. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--lease", paramLabel = "NAME", defaultValue = "quorate", description = "The name of the operator's leader election Lease. Default: ${DEFAULT-VALUE}")
     private String lease;
 
-    @Option(names = "--namespaces", split = ",", paramLabel = "NAME", defaultValue = "default", description = "Where the gate is looked for, separated by commas; no pod is made. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--namespaces", split = ",", paramLabel = "NAME", defaultValue = "default", description = "Comma-separated namespaces in which to check the scheduling gate, with a dry run that creates no pod. Default: ${DEFAULT-VALUE}")
     private List<String> namespaces;
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var client = line.client()) {
+        try (var client = parent.client()) {
             var out = spec.commandLine().getOut();
-            out.println("operator " + leader(client) + " leads");
-            var gates = new GateCheck(new KubernetesApi(client, installed), System::nanoTime);
+            out.println("Operator " + leader(client) + " is the leader");
+            var gates = new GateCheck(new KubernetesApi(client, operatorNamespace), System::nanoTime);
             for (var namespace : namespaces) {
                 gates.missing(namespace).ifPresent(why -> {
                     throw new IllegalStateException(why);
                 });
-                out.println("new pods of groups in namespace " + namespace + " are put behind the gate");
+                out.println("New pods of groups in namespace " + namespace + " get the scheduling gate");
             }
             return 0;
         }
     }
 
-    /** Whoever is seen to renew the Lease; what is written in it may be left from one that has ended. */
+    /** Waits for a renewal of the Lease and returns its holder. Without a renewal, the holder could be a replica that has terminated. */
     private String leader(KubernetesClient client) throws InterruptedException {
-        var first = read(client).orElseThrow(() -> nobody("there is no Lease " + lease));
-        var begun = System.nanoTime();
-        while (System.nanoTime() - begun < PATIENCE.toNanos()) {
-            // The chart's account may read the Lease, not watch it; nothing else waits for this thread.
-            Thread.sleep(LOOKS);
-            var now = read(client).map(Lease::getSpec).filter(s -> s.getHolderIdentity() != null
+        var first = read(client).orElseThrow(() -> noLeader("the Lease " + lease + " does not exist"));
+        var start = System.nanoTime();
+        while (System.nanoTime() - start < RENEWAL_TIMEOUT.toNanos()) {
+            // Poll, because the chart's service account may get the Lease but not watch it.
+            Thread.sleep(POLL_INTERVAL);
+            var renewed = read(client).map(Lease::getSpec).filter(s -> s.getHolderIdentity() != null
                     && !s.getHolderIdentity().isEmpty() && !s.getRenewTime().equals(first.getSpec().getRenewTime()));
-            if (now.isPresent()) {
-                return now.get().getHolderIdentity();
+            if (renewed.isPresent()) {
+                return renewed.get().getHolderIdentity();
             }
         }
-        throw nobody("nobody has renewed the Lease " + lease + " for " + PATIENCE.toSeconds() + " s");
+        throw noLeader("the Lease " + lease + " has not been renewed for " + RENEWAL_TIMEOUT.toSeconds() + " s");
     }
 
     private Optional<Lease> read(KubernetesClient client) {
-        return Optional.ofNullable(client.leases().inNamespace(installed).withName(lease).get());
+        return Optional.ofNullable(client.leases().inNamespace(operatorNamespace).withName(lease).get());
     }
 
-    private IllegalStateException nobody(String why) {
-        return new IllegalStateException("no operator leads in namespace " + installed + ": " + why
-                + "; kubectl get pods -n " + installed + " tells whether one runs");
+    private IllegalStateException noLeader(String why) {
+        return new IllegalStateException("No operator is the leader in namespace " + operatorNamespace + ": " + why
+                + "; check that the operator is running with kubectl get pods -n " + operatorNamespace);
     }
 }

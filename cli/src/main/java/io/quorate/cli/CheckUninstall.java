@@ -19,8 +19,8 @@ import picocli.CommandLine.Spec;
 
 /** Whether anything would wait for ever for an operator that is gone; the chart asks before it is uninstalled. */
 @Command(name = "check-uninstall", mixinStandardHelpOptions = true, description = {
-        "Say whether Quorate can be uninstalled: no group, and no pod held by one, is left.",
-        "Without the operator their pods could neither start nor come to an end."})
+        "Check that Quorate can be uninstalled: no resource group is left, and no pod depends on Quorate.",
+        "Without the operator, such pods can neither start nor finish terminating."})
 final class CheckUninstall implements Callable<Integer> {
 
     /** Of each kind, as many are named. */
@@ -32,7 +32,7 @@ final class CheckUninstall implements Callable<Integer> {
     @ParentCommand
     private CommandLine line;
 
-    @Option(names = "--namespaces", split = ",", paramLabel = "NAME", description = "Where to look, separated by commas. Default: everywhere")
+    @Option(names = "--namespaces", split = ",", paramLabel = "NAME", description = "Comma-separated namespaces to check. Default: all namespaces")
     private List<String> namespaces = List.of();
 
     @Override
@@ -45,21 +45,21 @@ final class CheckUninstall implements Callable<Integer> {
             var agents = Lists.filter(labelled, AgentCsiDriver::hasAgentVolume);
             if (groups.isEmpty() && pods.isEmpty() && !agents.isEmpty()) {
                 throw new IllegalStateException("Quorate is still needed by pods " + names(agents)
-                        + ": they have waited for the agents of their nodes, and no kubelet can remove them without those."
-                        + " Restart their workloads, whose pod templates must not have the label " + Names.GROUP_LABEL
-                        + " any more");
+                        + ": they mount the agent's CSI volume, which the kubelet cannot unmount without the agent."
+                        + " Remove the label " + Names.GROUP_LABEL + " from their pod templates, and restart their"
+                        + " workloads");
             }
             if (groups.isEmpty() && pods.isEmpty()) {
-                spec.commandLine().getOut().println("nothing is left at " + client.getMasterUrl()
-                        + " that needs Quorate");
+                spec.commandLine().getOut().println("Quorate can be uninstalled: no group or pod at "
+                        + client.getMasterUrl() + " needs it");
                 return 0;
             }
             throw new IllegalStateException("Quorate is still needed by "
                     + (groups.isEmpty() ? "pods " + names(pods) : "resource groups " + names(groups))
-                    + ": without it their pods could neither start nor come to an end. Take them out of Quorate first:"
-                    + " take the label " + Names.GROUP_LABEL
-                    + " out of the pod template, delete the group, wait until it is gone, and delete the pods that still"
-                    + " wait at the gate");
+                    + ": without the operator, the pods can neither start nor finish terminating. First remove the"
+                    + " label " + Names.GROUP_LABEL
+                    + " from the pod template, delete the group, wait for the deletion to finish, and delete the pods"
+                    + " that still have the scheduling gate");
         }
     }
 

@@ -16,12 +16,13 @@ import picocli.CommandLine.ScopeType;
         ConfirmStopped.class,
         CheckInstall.class,
         CheckUninstall.class,
-        ApplyCrds.class}, description = "What people say to Quorate in their own name; it uses the kubeconfig as kubectl does.")
+        ApplyCrds.class}, description = "Administer Quorate. The commands use your kubeconfig and your credentials, as"
+                + " kubectl does.")
 public final class CommandLine {
 
     private static final int PATIENCE_MS = 60_000;
 
-    @Option(names = "--context", scope = ScopeType.INHERIT, paramLabel = "NAME", description = "Context of the kubeconfig. Default: the current one")
+    @Option(names = "--context", scope = ScopeType.INHERIT, paramLabel = "NAME", description = "The kubeconfig context to use. Default: the current context")
     private String context;
 
     private CommandLine() {}
@@ -48,7 +49,7 @@ public final class CommandLine {
         if (context != null && (config.getCurrentContext() == null
                 || !context.equals(config.getCurrentContext().getName()))) {
             throw new IllegalArgumentException("--context " + context
-                    + ": the kubeconfig has no such context; kubectl config get-contexts tells which it has");
+                    + ": the kubeconfig has no such context; list the contexts with kubectl config get-contexts");
         }
         config.setConnectionTimeout(PATIENCE_MS);
         config.setRequestTimeout(PATIENCE_MS);
@@ -59,8 +60,8 @@ public final class CommandLine {
         return switch (e) {
             case KubernetesClientException refused when refused.getStatus() != null -> refused.getStatus().getMessage();
             case KubernetesClientException unanswered when unanswered.getCause() != null ->
-                "the API server does not answer (" + root(unanswered)
-                        + "): kubectl cluster-info says which one it is";
+                "Cannot reach the API server (" + root(unanswered)
+                        + "); check its address with kubectl cluster-info";
             default -> e.getMessage();
         };
     }

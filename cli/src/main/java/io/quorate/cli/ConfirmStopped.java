@@ -27,8 +27,10 @@ import picocli.CommandLine.Spec;
 
 /** A person's word that a boot of a node has ended, for everything in doubt there. */
 @Command(name = "confirm-stopped", mixinStandardHelpOptions = true, description = {
-        "Say that a boot of a node has ended, for good: you have made sure that the machine is off, or was.",
-        "Groups that accept Attested then start what they had there on another node. If it is not true, two may run."})
+        "Confirm that a node has stopped: you have verified that the machine is powered off, or has been since the"
+                + " given boot.",
+        "Groups that accept the evidence Attested then start on another node. If the confirmation is false, two"
+                + " instances can run at once."})
 final class ConfirmStopped implements Callable<Integer> {
 
     @Spec
@@ -40,10 +42,10 @@ final class ConfirmStopped implements Callable<Integer> {
     @Parameters(paramLabel = "NODE", description = "Name of the node.")
     private String node;
 
-    @Option(names = "--boot-id", paramLabel = "ID", description = "The boot that has ended, as the group says it; so that your word is not taken for a later one.")
+    @Option(names = "--boot-id", paramLabel = "ID", description = "ID of the boot that has ended, from the group's status. The confirmation does not apply to later boots.")
     private String bootId;
 
-    @Option(names = "--statement", paramLabel = "TEXT", defaultValue = "confirmed with kubectl quorate", description = "How you know, for those who look later. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--statement", paramLabel = "TEXT", defaultValue = "confirmed with kubectl quorate", description = "How you verified it; recorded in the NodeFence. Default: ${DEFAULT-VALUE}")
     private String statement;
 
     /** One instance in doubt, and whose. */
@@ -67,23 +69,24 @@ final class ConfirmStopped implements Callable<Integer> {
         var all = doubts(client);
         var accepting = all.stream().filter(Doubt::accepts).toList();
         if (accepting.isEmpty() && !all.isEmpty()) {
-            return refuse("a person's word is no evidence for " + words(all) + ": spec.fencing.evidence does not name "
+            return refuse("A manual confirmation is not accepted for " + words(all) + ": spec.fencing.evidence does"
+                    + " not list "
                     + Evidence.Kind.Attested);
         }
         var boots = new TreeMap<String, List<Doubt>>(accepting.stream()
                 .collect(Collectors.groupingBy(d -> Optional.ofNullable(d.instance().bootID()).orElse(""))));
         if (boots.isEmpty()) {
-            return refuse("nothing is in doubt on node " + node + ": there is nothing to confirm");
+            return refuse("No instance is in doubt on node " + node + ", so there is nothing to confirm");
         }
         if (bootId == null || !boots.containsKey(bootId)) {
             var known = boots.entrySet().stream()
                     .map(e -> "  --boot-id " + e.getKey() + "    " + words(e.getValue()))
                     .collect(Collectors.joining("\n"));
             return refuse((bootId == null
-                    ? "which boot of " + node + " has ended?"
+                    ? "Use --boot-id to specify which boot of " + node + " has ended."
                     : "--boot-id " + bootId
-                            + " is not a boot of " + node + " in which anything is in doubt.")
-                    + " In doubt are:\n" + known);
+                            + " is not a boot of " + node + " with an instance in doubt.")
+                    + " These instances are in doubt:\n" + known);
         }
         var doubtful = boots.get(bootId);
         var by = client.resource(new SelfSubjectReviewBuilder().build()).create().getStatus().getUserInfo()
@@ -94,7 +97,7 @@ final class ConfirmStopped implements Callable<Integer> {
             var made = client.resource(FenceRequest.attested(node, machine, covers,
                     new AttestationSpec(by, statement))).create();
             spec.commandLine().getOut().println("nodefence.quorate.io/" + made.getMetadata().getName() + " created: "
-                    + by + " says that boot " + bootId + " of " + node + " has ended; it is evidence for "
+                    + by + " confirms that boot " + bootId + " of " + node + " has ended; this is evidence for "
                     + words(doubtful.stream().filter(d -> machine(d).equals(machine)).toList()));
         }
         return 0;

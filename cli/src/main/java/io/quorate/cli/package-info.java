@@ -1,2 +1,2 @@
-/** {@code kubectl quorate}: what people say to Quorate in their own name. */
+/** {@code kubectl quorate}: administrative commands that run with the user's own credentials, and in the chart's hook Jobs. */
 package io.quorate.cli;

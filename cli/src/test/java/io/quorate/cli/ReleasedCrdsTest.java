@@ -20,8 +20,8 @@ class ReleasedCrdsTest {
         var before = schema(file);
         var now = schema(Path.of("../crds").resolve(file.getFileName()));
 
-        assertThat(before.words()).contains("v1alpha1", "v1alpha1 spec");
-        assertThat(before.beyond(now)).isEmpty();
+        assertThat(before.entries()).contains("v1alpha1", "v1alpha1 spec");
+        assertThat(before.missingFrom(now)).isEmpty();
     }
 
     private static Schema schema(Path file) {

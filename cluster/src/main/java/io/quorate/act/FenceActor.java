@@ -62,13 +62,14 @@ public final class FenceActor {
     public Answer answer(NodeFence fence, List<FencingMethod> methods, Attempt attempt, Optional<Node> node) {
         var method = method(methods, attempt);
         if (method.isEmpty()) {
-            return failed("FencingMethod " + attempt.method() + " is gone");
+            return failed("FencingMethod " + attempt.method() + " no longer exists");
         }
         return tried(() -> switch (method.get().getSpec().type()) {
             case Job -> jobs.answer(fence, method.get(), attempt);
             case RemediationTemplate -> remediations.answer(fence, method.get(), attempt, node);
             case Person -> new Answer(Answer.Kind.WAITING, "make sure that " + fence.getSpec().node()
-                    + " is off, then: kubectl quorate confirm-stopped " + fence.getSpec().node() + " --boot-id "
+                    + " is powered off, then run: kubectl quorate confirm-stopped " + fence.getSpec().node()
+                    + " --boot-id "
                     + fence.getSpec().bootId());
         });
     }
@@ -115,9 +116,9 @@ public final class FenceActor {
                 throw e;
             }
             return e.code() == HttpURLConnection.HTTP_FORBIDDEN
-                    ? refuse("Forbidden", e.getMessage() + "; allow it: " + (method.getSpec().job() != null
-                            ? "see the rights and quotas of namespace " + namespace
-                            : "get, create and delete of its kind, in a ClusterRole with the label"
+                    ? refuse("Forbidden", e.getMessage() + "; to allow the request, " + (method.getSpec().job() != null
+                            ? "check the RBAC permissions and resource quotas in namespace " + namespace
+                            : "grant get, create and delete on that kind in a ClusterRole with the label"
                                     + " quorate.io/remediation: \"true\""))
                     : refuse("Refused", e.getMessage() + "; correct the template");
         }

@@ -65,7 +65,7 @@ final class FencingJob {
         if (job.get().getMetadata().getOwnerReferences().stream()
                 .noneMatch(o -> o.getUid().equals(fence.getMetadata().getUid()))) {
             // Names are digests; two of them may be equal.
-            return new Answer(Answer.Kind.FAILED, what + " was made for another fence");
+            return new Answer(Answer.Kind.FAILED, what + " belongs to another NodeFence");
         }
         if (conditions.stream().anyMatch(c -> c.getType().equals("Complete") && c.getStatus().equals("True"))) {
             return new Answer(Answer.Kind.SUCCEEDED, what);
@@ -145,8 +145,9 @@ final class FencingJob {
         api.rehearse(job(trial, name(trial, method, 1), Duration.ofHours(1), told(trial, Optional.empty(),
                 Set.of(), template.get())));
         return pinned(template.get().getSpec()).filter(n -> selected.equals(Set.of(n)))
-                .flatMap(n -> FenceActor.refuse("NowhereToRun", "by PodTemplate " + namespace + "/" + wanted
-                        + " the Job runs on " + n + " alone, the one node that it is to fence; let it run elsewhere"));
+                .flatMap(n -> FenceActor.refuse("NowhereToRun", "PodTemplate " + namespace + "/" + wanted
+                        + " restricts the Job to " + n + ", which is the node to be fenced; allow the Job to run on"
+                        + " another node"));
     }
 
     private static Optional<String> pinned(PodSpec spec) {
@@ -155,7 +156,7 @@ final class FencingJob {
     }
 
     private String missing(String template) {
-        return "there is no PodTemplate " + namespace + "/" + template + "; create it";
+        return "PodTemplate " + namespace + "/" + template + " does not exist; create it";
     }
 
     private Job job(NodeFence fence, String name, Duration timeout, PodTemplateSpec template) {

@@ -45,7 +45,7 @@ final class Remediation {
     private static final Map<String, String> UNPROVEN = Map.of(
             "customized-user-remediation.medik8s.io", "CustomizedUserRemediation reports no result",
             "storage-based-remediation.medik8s.io",
-            "StorageBasedRemediation calls a node fenced that may still run");
+            "StorageBasedRemediation can report a node as fenced while it is still running");
 
     /**
      * What was there when an attempt was first looked at.
@@ -76,8 +76,8 @@ final class Remediation {
                     first.serving() && !serving && node.isPresent());
         }
         return found.stream().filter(o -> inTheWay(fence, o)).findFirst()
-                .map(o -> new Answer(Answer.Kind.RUNNING, named(o) + " is not Quorate's, and may have begun before the"
-                        + " pods were deleted; waits until it is over"))
+                .map(o -> new Answer(Answer.Kind.RUNNING, named(o) + " was not created by Quorate and may have started"
+                        + " before the pods were deleted; waiting for it to finish"))
                 .orElse(new Answer(Answer.Kind.NONE, ""));
     }
 
@@ -96,10 +96,10 @@ final class Remediation {
         }
         if (silent(object)) {
             return new Answer(own ? Answer.Kind.WAITING : Answer.Kind.RUNNING,
-                    what + " has no conditions yet: does the operator of its kind run?");
+                    what + " has no conditions yet; check that its remediation operator is running");
         }
         if (declared && "True".equals(status(object, "Processing"))) {
-            return new Answer(Answer.Kind.SUCCEEDED, what + " has declared the node out of service");
+            return new Answer(Answer.Kind.SUCCEEDED, what + " has marked the node out of service");
         }
         return new Answer(failed(object) ? Answer.Kind.FAILED : Answer.Kind.RUNNING,
                 failed(object) ? what + " has failed" : what);
@@ -117,8 +117,8 @@ final class Remediation {
         if (earlier.isPresent()) {
             // What it has done was done before this fence's pods were deleted.
             api.delete(earlier.get());
-            return new Answer(Answer.Kind.NONE, "waits until " + named(earlier.get())
-                    + " is gone, which was made for an earlier attempt");
+            return new Answer(Answer.Kind.NONE, "waiting for " + named(earlier.get()) + " from an earlier attempt to"
+                    + " be deleted");
         }
         if (found.stream().noneMatch(o -> inTheWay(fence, o))) {
             api.create(made(fence, key(fence, attempt), wanted, template.get()));
@@ -150,8 +150,8 @@ final class Remediation {
     static String hint(FencingMethod method) {
         var group = method.getSpec().remediationTemplate().apiVersion().replaceAll("/.*", "");
         return Optional.ofNullable(UNPROVEN.get(group))
-                .map(why -> why + ": a fence waits for the node's next boot, and after"
-                        + " its timeout for the next method or a person")
+                .map(why -> why + ", so a fence waits for the node to reboot; after the timeout it falls back to the"
+                        + " next method or to manual confirmation")
                 .orElse("");
     }
 
@@ -160,7 +160,7 @@ final class Remediation {
     }
 
     private static String missing(RemediationTemplateSpec wanted) {
-        return "there is no " + wanted.kind() + " " + wanted.namespace() + "/" + wanted.name() + "; create it";
+        return wanted.kind() + " " + wanted.namespace() + "/" + wanted.name() + " does not exist; create it";
     }
 
     private static GenericKubernetesResource made(NodeFence fence, String key, RemediationTemplateSpec wanted,

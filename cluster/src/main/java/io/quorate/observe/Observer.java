@@ -248,7 +248,7 @@ public final class Observer {
         return others.keySet().stream().filter(p -> others.get(p).resource().equals(resource))
                 .flatMap(p -> PodReading.group(p).map(g -> workload.kind() + " " + workload.name() + ": its pod "
                         + p.getMetadata().getName() + " belongs to group " + g
-                        + " and may still run; this group starts once that pod is gone").stream())
+                        + " and may still be running; this group starts after that pod has been deleted").stream())
                 .sorted().findFirst();
     }
 

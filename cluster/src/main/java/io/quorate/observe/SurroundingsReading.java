@@ -59,7 +59,8 @@ final class SurroundingsReading {
                 }
             } catch (Expressions.Invalid e) {
                 var why = "spec.resources[" + resource.name() + "].readiness.expression cannot be evaluated: "
-                        + e.getMessage() + "; correct it: what comes after " + resource.name() + " waits";
+                        + e.getMessage() + "; the resources after " + resource.name() + " wait until you correct the"
+                        + " expression";
                 readiness.put(resource.name(), new Readiness(false, why, job));
                 wrong = wrong.or(() -> Optional.of(why));
             }

@@ -31,7 +31,7 @@ final class GroupSense {
         return record.claim().filter(claim -> record.history().stream().findFirst()
                 .filter(d -> d.epoch() == claim.epoch() && d.to().equals(claim.node())).isEmpty())
                 .flatMap(claim -> found("claim", "epoch " + claim.epoch() + " on '" + claim.node()
-                        + "' is not what the newest line of data.history tells"));
+                        + "' does not match the newest entry of data.history"));
     }
 
     private static Optional<Contradiction> history(GroupRecord record) {

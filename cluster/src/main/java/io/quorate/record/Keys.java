@@ -24,21 +24,21 @@ final class Keys {
         expect("schema", GroupFormat.SCHEMA);
         for (var key : data.keySet()) {
             if (!known.contains(key)) {
-                throw wrong(key, "no such key in schema " + GroupFormat.SCHEMA + ", remove it");
+                throw wrong(key, "schema " + GroupFormat.SCHEMA + " has no such key; remove it");
             }
         }
     }
 
     void expect(String key, String expected) {
         if (!expected.equals(data.get(key))) {
-            throw wrong(key, "expected is '" + expected + "'");
+            throw wrong(key, "the expected value is '" + expected + "'");
         }
     }
 
     <V> V read(String key, Function<String, V> reader) {
         var value = data.get(key);
         if (value == null) {
-            throw wrong(key, "every record has it");
+            throw wrong(key, "the key is required");
         }
         try {
             return reader.apply(value);
@@ -50,7 +50,7 @@ final class Keys {
     long epoch(String key) {
         return read(key, text -> {
             if (!WHOLE_NUMBER.matcher(text).matches()) {
-                throw new IllegalArgumentException("no whole number from 0 to " + Field.HIGHEST_EPOCH);
+                throw new IllegalArgumentException("not an integer from 0 to " + Field.HIGHEST_EPOCH);
             }
             return Long.parseLong(text);
         });

@@ -78,7 +78,7 @@ final class NodeFormat {
         Field.present("requests", requests).forEach((resource, amount) -> {
             if (!AMOUNT.matcher(Field.present("requests." + resource, amount)).matches()) {
                 throw new IllegalArgumentException("requests." + resource + " '" + amount
-                        + "' is no amount with three decimals at most");
+                        + "' is not a number with at most three decimal places");
             }
             amounts.put(resource, new BigDecimal(amount).movePointRight(3).min(MOST).longValueExact());
         });

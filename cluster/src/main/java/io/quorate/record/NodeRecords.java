@@ -49,8 +49,9 @@ public final class NodeRecords {
             var data = Optional.ofNullable(map.getData()).orElse(Map.of());
             return last.record(node, node, data, () -> NodeFormat.read(data, node));
         } catch (UnreadableRecord e) {
-            throw e.in(map, "Restore the record as it was, or, if node " + node + " carries no out-of-service taint"
-                    + " and is not being fenced, delete it; Quorate then writes a new one");
+            throw e.in(map, "Restore the record's previous content. Alternatively, if node " + node
+                    + " has no out-of-service taint and is not being fenced, delete the record; Quorate then creates a"
+                    + " new one");
         }
     }
 

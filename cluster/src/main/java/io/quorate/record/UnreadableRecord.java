@@ -30,14 +30,14 @@ public final class UnreadableRecord extends RuntimeException {
         var labels = map.getMetadata().getLabels();
         if (labels == null || !kind.equals(labels.get(Names.RECORD_LABEL))) {
             throw new UnreadableRecord("metadata.labels lacks " + Names.RECORD_LABEL + "=" + kind
-                    + ", so that somebody else may have written it");
+                    + ", so the ConfigMap may not have been written by Quorate");
         }
     }
 
     UnreadableRecord in(ConfigMap map, String remedy) {
         var meta = map.getMetadata();
-        return new UnreadableRecord("record ConfigMap " + meta.getNamespace() + "/" + meta.getName() + ", "
-                + getMessage() + "; nothing is started or stopped. " + remedy);
+        return new UnreadableRecord("record ConfigMap " + meta.getNamespace() + "/" + meta.getName() + " is invalid: "
+                + getMessage() + "; Quorate starts and stops nothing that depends on it. " + remedy);
     }
 
     private static String shown(String text) {

@@ -18,7 +18,7 @@ public final class Events {
     /** Longest note that the API server takes. */
     private static final int LONGEST = 1024;
     /** What helps an object that this version cannot read. */
-    static final String TO_BE_READ = "correct the field, or install the version that it was written for";
+    static final String TO_BE_READ = "correct the field, or install the Quorate version that supports it";
     /** Where Kubernetes wants events about objects without a namespace. */
     private static final String OF_THE_CLUSTER = "default";
 
@@ -40,14 +40,16 @@ public final class Events {
 
     /** Tells that an object is left alone, which this version cannot read. */
     public void unreadable(HasMetadata object, String why) {
-        tell(object, true, "SpecUnreadable", why + "; this object is left alone: " + TO_BE_READ);
+        tell(object, true, "SpecUnreadable", why + "; Quorate ignores this object. To resume, " + TO_BE_READ);
     }
 
     /** Tells about an object. */
     public void tell(HasMetadata about, boolean warning, String reason, String message) {
         var meta = about.getMetadata();
         var now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
-        LOG.info("{}/{}: {}: {}", meta.getNamespace(), meta.getName(), reason, message);
+        var name = about.getKind() + " " + (meta.getNamespace() == null ? "" : meta.getNamespace() + "/")
+                + meta.getName();
+        LOG.info("{}: {}: {}", name, reason, message);
         var event = new EventBuilder().withNewMetadata()
                 .withNamespace(Optional.ofNullable(meta.getNamespace()).orElse(OF_THE_CLUSTER))
                 .withGenerateName(meta.getName() + ".").endMetadata()
@@ -62,8 +64,7 @@ public final class Events {
             try {
                 api.create(event);
             } catch (ApiException e) {
-                LOG.warn("event {} for {}/{} not written: {}", reason, meta.getNamespace(), meta.getName(),
-                        e.getMessage());
+                LOG.warn("Cannot write the event {} for {}; the event is dropped: {}", reason, name, e.getMessage());
             }
         });
     }

@@ -83,7 +83,7 @@ public final class Reporter {
                 }).toList());
     }
 
-    private static String refusal(String why) { return "the API server refuses what is to be done next: " + why; }
+    private static String refusal(String why) { return "the API server rejected the operator's next write: " + why; }
 
     /** Tells the same of a group that was not looked at yet. */
     public void refused(ResourceGroup group, String why) {
@@ -106,7 +106,8 @@ public final class Reporter {
     /** Tells that nothing is decided about a group that this version cannot read. */
     public void unreadable(ResourceGroup group, String why) {
         stalled(group, "SpecUnreadable", why
-                + "; Quorate does nothing for this group, and what runs keeps running: " + Events.TO_BE_READ);
+                + "; Quorate does not manage this group, and its running pods keep running. To resume, "
+                + Events.TO_BE_READ);
     }
 
     private void stalled(ResourceGroup group, String reason, String message) {
@@ -146,8 +147,8 @@ public final class Reporter {
         var missing = new ArrayList<>(missing(next));
         missing.removeAll(Optional.ofNullable(before).map(Reporter::missing).orElse(List.of()));
         if (!missing.isEmpty()) {
-            events.tell(group, true, "OwnerMissing", "spec.nodes names " + String.join(" and ", missing)
-                    + ": there is no such node");
+            events.tell(group, true, "OwnerMissing", "spec.nodes lists " + String.join(" and ", missing) + ", but the"
+                    + " cluster has no such node; correct spec.nodes or add the node");
         }
         var was = Optional.ofNullable(before).map(ResourceGroupStatus::conditions).orElse(List.of()).stream()
                 .filter(c -> "Ready".equals(c.getType())).map(c -> c.getReason()).filter(Objects::nonNull)

@@ -30,7 +30,7 @@ class RemediationTest {
     private final FencesInMemory api = new FencesInMemory();
     /** Its operator may never let it go: then another method is to be tried. */
     private static final Answer LEFTOVER = new Answer(Kind.NONE,
-            "waits until Fence s/w1 is gone, which was made for an earlier attempt");
+            "waiting for Fence s/w1 from an earlier attempt to be deleted");
 
     private final Node node = Manifests.read("{metadata: {name: w1}, spec: {}}", Node.class);
     private final NodeFence fence = fence("now");
@@ -79,7 +79,7 @@ class RemediationTest {
     void without_a_template_it_cannot_be_begun() {
         api.objects.clear();
         assertThat(remediation.begin(fence, method, FIRST)).returns(Kind.FAILED, a -> a.kind())
-                .extracting(a -> a.message()).asString().contains("there is no FenceTemplate s/t");
+                .extracting(a -> a.message()).asString().contains("FenceTemplate s/t does not exist");
     }
 
     /** It may have begun before the pods were deleted. */
@@ -128,7 +128,7 @@ class RemediationTest {
         remediation.begin(fence, method, FIRST);
 
         assertThat(answer(FIRST)).returns(Kind.WAITING, a -> a.kind())
-                .extracting(a -> a.message()).asString().contains("does the operator of its kind run?");
+                .extracting(a -> a.message()).asString().contains("check that its remediation operator is running");
     }
 
     /** It was done before this fence's pods were deleted. */

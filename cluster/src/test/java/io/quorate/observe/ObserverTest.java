@@ -144,8 +144,8 @@ class ObserverTest {
         assertThat(plan.report().condition("Stalled")).returns(Report.Answer.TRUE, Report.Condition::answer)
                 .returns("RecordUnreadable", Report.Condition::reason)
                 .satisfies(c -> assertThat(c.message()).contains("ConfigMap quorate-system/node-w2",
-                        "recovery 'sideways' is none of up, down", "ConfigMap quorate-system/node-w3",
-                        "data.schema is missing", "Restore the record as it was"));
+                        "recovery 'sideways' is not one of up, down", "ConfigMap quorate-system/node-w3",
+                        "data.schema is missing", "Restore the record's previous content"));
         assertThat(plan.report().condition("Ready").answer()).isEqualTo(Report.Answer.FALSE);
     }
 
@@ -269,7 +269,7 @@ class ObserverTest {
                 """.replace("\n", " "), "schedulingGates: [{name: quorate.io/quorum}]");
 
         assertThat(observe().workload("main")).isInstanceOfSatisfying(Workload.Invalid.class,
-                w -> assertThat(w.problems()).singleElement().asString().contains("are not put behind the gate"));
+                w -> assertThat(w.problems()).singleElement().asString().contains("do not get the scheduling gate"));
     }
 
     @Test
@@ -300,7 +300,8 @@ class ObserverTest {
         client.pods().inNamespace("shop").withName("old").delete();
 
         assertThat(workload).isEqualTo(new Workload.Invalid(List.of("Deployment db: its pod old"
-                + " belongs to group web and may still run; this group starts once that pod is gone")));
+                + " belongs to group web and may still be running; this group starts after that pod has been"
+                + " deleted")));
         assertThat(observe().workload("main")).asString().doesNotContain("belongs to group");
     }
 
@@ -421,8 +422,8 @@ class ObserverTest {
         var table = observe().surroundings().sufficient();
 
         assertThat(table).containsOnlyKeys(Set.of("w1", "w2", "w3"), Set.of("w1", "w3"), Set.of("w1"), Set.of("w3"));
-        assertThat(table.get(Set.of("w1"))).isEqualTo(new Readiness(true, "enough for spec.quorum.expression"));
-        assertThat(table.get(Set.of("w3"))).isEqualTo(new Readiness(false, "not enough for spec.quorum.expression"));
+        assertThat(table.get(Set.of("w1"))).isEqualTo(new Readiness(true, "spec.quorum.expression is satisfied"));
+        assertThat(table.get(Set.of("w3"))).isEqualTo(new Readiness(false, "spec.quorum.expression is not satisfied"));
     }
 
     @Test

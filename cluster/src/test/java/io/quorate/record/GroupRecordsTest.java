@@ -173,100 +173,100 @@ class GroupRecordsTest {
     /** Key; what is replaced in its value (all of it where empty) by what; what is told. */
     @ParameterizedTest(name = "{0}: {2}")
     @CsvSource(delimiter = '|', textBlock = """
-            schema     |                     | 2                       | is '2': expected is '1'
-            schema     |                     | ''                      | is '': expected is '1'
-            group      |                     | other                   | is 'other': expected is 'db'
-            groupUID   |                     | other                   | is 'other': expected is 'group-uid'
-            epoch      |                     | many                    | is 'many': no whole number
-            epoch      |                     | ''                      | is '': no whole number
-            epoch      |                     | -1                      | is '-1': no whole number
-            epoch      |                     | +7                      | is '+7': no whole number
-            epoch      |                     | 07                      | is '07': no whole number
-            epoch      |                     | 7.0                     | is '7.0': no whole number
-            epoch      |                     | ٧                       | no whole number
-            epoch      |                     | 9223372036854775807     | no whole number from 0 to 999999999999999
-            epoch      |                     | 99999999999999999999999 | no whole number
+            schema     |                     | 2                       | is '2': the expected value is '1'
+            schema     |                     | ''                      | is '': the expected value is '1'
+            group      |                     | other                   | is 'other': the expected value is 'db'
+            groupUID   |                     | other                   | is 'other': the expected value is 'group-uid'
+            epoch      |                     | many                    | is 'many': not an integer
+            epoch      |                     | ''                      | is '': not an integer
+            epoch      |                     | -1                      | is '-1': not an integer
+            epoch      |                     | +7                      | is '+7': not an integer
+            epoch      |                     | 07                      | is '07': not an integer
+            epoch      |                     | 7.0                     | is '7.0': not an integer
+            epoch      |                     | ٧                       | not an integer
+            epoch      |                     | 9223372036854775807     | not an integer from 0 to 999999999999999
+            epoch      |                     | 99999999999999999999999 | not an integer
             epoch      |                     | 6                       | is ahead of data.epoch 6
             epoch      |                     | 8                       | contradicts data.epoch 8
             owners     |                     | null                    | owners is missing
-            owners     |                     | []                      | missing, or not of its type
+            owners     |                     | []                      | missing or of the wrong type
             owners     |                     | {}                      | committed is missing
             owners     | "w1","w2","w3"      |                         | no owner is listed
             owners     | "w1"                | null                    | an entry of committed is missing
             owners     | "w1"                | "w2"                    | an owner is listed twice
-            owners     | "w1"                | "../w1"                 | owner '../w1' is no name of an object
-            owners     | "w1"                | 1                       | missing, or not of its type
-            owners     | }                   | ,"pending":[]}          | pending: no such field
-            claim      |                     | ''                      | missing, or not of its type
-            claim      |                     | {                       | no JSON
-            claim      |                     | null {}                 | missing, or not of its type
-            claim      |                     | {}                      | missing, or not of its type
+            owners     | "w1"                | "../w1"                 | owner '../w1' is not a valid object name
+            owners     | "w1"                | 1                       | missing or of the wrong type
+            owners     | }                   | ,"pending":[]}          | pending: unknown field
+            claim      |                     | ''                      | missing or of the wrong type
+            claim      |                     | {                       | invalid JSON
+            claim      |                     | null {}                 | missing or of the wrong type
+            claim      |                     | {}                      | missing or of the wrong type
             claim      | "epoch":7           | "epoch":8               | epoch 8 contradicts data.epoch 7
             claim      | "epoch":7           | "epoch":6               | epoch 6 contradicts data.epoch 7
             claim      | "epoch":7           | "epoch":-7              | epoch -7 is out of range
-            claim      | "epoch":7           | "epoch":"7"             | epoch: missing, or not of its type
-            claim      | "epoch":7           | "epoch":7.5             | epoch: missing, or not of its type
-            claim      | "epoch":7           | "epoch":null            | epoch: missing, or not of its type
-            claim      | "epoch":7,          |                         | epoch: missing, or not of its type
-            claim      | "epoch":7           | "epoch":7,"epoch":7     | no JSON
-            claim      | "epoch":7           | "epoch":1e400           | epoch: missing, or not of its type
+            claim      | "epoch":7           | "epoch":"7"             | epoch: missing or of the wrong type
+            claim      | "epoch":7           | "epoch":7.5             | epoch: missing or of the wrong type
+            claim      | "epoch":7           | "epoch":null            | epoch: missing or of the wrong type
+            claim      | "epoch":7,          |                         | epoch: missing or of the wrong type
+            claim      | "epoch":7           | "epoch":7,"epoch":7     | invalid JSON
+            claim      | "epoch":7           | "epoch":1e400           | epoch: missing or of the wrong type
             claim      | "node":"w2"         | "node":""               | a held claim names no node
             claim      | "node":"w2"         | "node":null             | node is missing
-            claim      | "node":"w2"         | "node":"w9"             | epoch 7 on 'w9' is not what the newest line of data.history tells
-            claim      | "node":"w2"         | "host":"w2"             | host: no such field
-            claim      | "state":"Held"      | "state":"HELD"          | state 'HELD' is none of Held, Released
+            claim      | "node":"w2"         | "node":"w9"             | epoch 7 on 'w9' does not match the newest entry of data.history
+            claim      | "node":"w2"         | "host":"w2"             | host: unknown field
+            claim      | "state":"Held"      | "state":"HELD"          | state 'HELD' is not one of Held, Released
             claim      | "state":"Held"      | "state":null            | state is missing
-            claim      | "machine":{         | "machine":null,"m":{    | m: no such field
+            claim      | "machine":{         | "machine":null,"m":{    | m: unknown field
             claim      | "bootID":"boot-1"   | "bootID":null           | machine.bootID is missing
-            claim      | 2026-11-23T12       | 2026-11-23 12           | time '2026-11-23 12:00:00.123Z' is no time
+            claim      | 2026-11-23T12       | 2026-11-23 12           | time '2026-11-23 12:00:00.123Z' is not a timestamp
             claim      | 2026-11-23          | +999999999-11-23        | is out of range
             claim      | 2026-11-23          | 1926-11-23              | is out of range
             claim      | "NodeSilent"        | null                    | reason is missing
             instances  |                     | null                    | instances is missing
             instances  |                     | [null]                  | an entry of instances is missing
-            instances  |                     | [{}]                    | [0].epoch: missing, or not of its type
-            instances  |                     | [{"podUID":null}]       | [0].epoch: missing, or not of its type
+            instances  |                     | [{}]                    | [0].epoch: missing or of the wrong type
+            instances  |                     | [{"podUID":null}]       | [0].epoch: missing or of the wrong type
             instances  | "podUID":"u1",      |                         | podUID is missing
             instances  | "podUID":"u1"       | "podUID":" "            | podUID is empty
             instances  | "podUID":"u1"       | "podUID":"u2"           | pod u2 is listed twice
-            instances  | "podUID":"u1"       | "podUID":1              | [0].podUID: missing, or not of its type
+            instances  | "podUID":"u1"       | "podUID":1              | [0].podUID: missing or of the wrong type
             instances  | "epoch":6           | "epoch":8               | pod u1 of epoch 8 is ahead of data.epoch 7
             instances  | "epoch":6           | "epoch":-6              | epoch -6 is out of range
-            instances  | "state":"Stopped"   | "state":"Gone"          | state 'Gone' is none of Admitted, Stopping, Stopped
+            instances  | "state":"Stopped"   | "state":"Gone"          | state 'Gone' is not one of Admitted, Stopping, Stopped
             instances  | "state":"Stopping"  | "state":"Stopped"       | pod u2: state Stopped does not fit
             instances  | "state":"Stopped"   | "state":"Admitted"      | pod u1: state Admitted does not fit
             instances  | "state":"Stopped"   | "state":"Stopping"      | pod u1: state Stopping does not fit
             instances  | "state":"Admitted"  | "state":"Stopped"       | pod u4: state Stopped does not fit
             instances  | "bootIDAtDelete":"boot-1", |                  | pod u1: state Stopped does not fit
-            instances  | "type":"OutOfService" | "type":"Hope"         | evidence.type 'Hope' is none of StopProof, NeverBound
+            instances  | "type":"OutOfService" | "type":"Hope"         | evidence.type 'Hope' is not one of StopProof, NeverBound
             instances  | "type":"OutOfService" | "type":null           | evidence.type is missing
             instances  | "ref":"w1/boot-1",  |                         | evidence.ref is missing
-            instances  | "pod":"db-0"        | "pod":""                | pod '' is no name of an object
-            instances  | "node":"w1"         | "node":"a/b"            | node 'a/b' is no name of an object
+            instances  | "pod":"db-0"        | "pod":""                | pod '' is not a valid object name
+            instances  | "node":"w1"         | "node":"a/b"            | node 'a/b' is not a valid object name
             instances  | "resource":"main",  |                         | resource is missing
-            instances  | "machine":          | "epoch":6,"machine":    | no JSON
-            avoided    |                     | {}                      | missing, or not of its type
+            instances  | "machine":          | "epoch":6,"machine":    | invalid JSON
+            avoided    |                     | {}                      | missing or of the wrong type
             avoided    |                     | [null]                  | an entry of avoided is missing
             avoided    | "w3"                | null                    | node is missing
-            avoided    | 2026                | soon                    | is no time such as
-            since      |                     | ''                      | since '' is no time
-            instances  | "restarts":3        | "restarts":-3           | restarts -3 is below 0
-            instances  | "restarts":3,       |                         | [0].restarts: missing, or not of its type
+            avoided    | 2026                | soon                    | is not a timestamp such as
+            since      |                     | ''                      | since '' is not a timestamp
+            instances  | "restarts":3        | "restarts":-3           | restarts -3 is negative
+            instances  | "restarts":3,       |                         | [0].restarts: missing or of the wrong type
             instances  | "since":"2026       | "since":"soon           | since 'soon
             instances  | "readyAt":"2026     | "readyAt":"soon         | readyAt 'soon
             failures   |                     | [null]                  | an entry of failures is missing
-            failures   | "times":["2         | "times":["soon","2      | times 'soon' is no time
-            failures   | "node":"w3"         | "node":""               | node '' is no name of an object
-            history    |                     | []                      | is not what the newest line of data.history tells
+            failures   | "times":["2         | "times":["soon","2      | times 'soon' is not a timestamp
+            failures   | "node":"w3"         | "node":""               | node '' is not a valid object name
+            history    |                     | []                      | does not match the newest entry of data.history
             history    |                     | [null]                  | an entry of history is missing
-            history    | Failover            | Flight                  | action 'Flight' is none of Start, Failover
+            history    | Failover            | Flight                  | action 'Flight' is not one of Start, Failover
             history    | "epoch":7           | "epoch":8               | epoch 8 is ahead of data.epoch 7
             history    | "w2"                | null                    | to is missing
             workloads  |                     | null                    | workloads is missing
             workloads  |                     | {"main":null}           | main is missing
-            workloads  | "kind"              | "sort"                  | sort: no such field
-            workloads  | "name":"db"         | "name":""               | name '' is no name of an object
-            pending    |                     | 0                       | is '0': no such key in schema 1, remove it
+            workloads  | "kind"              | "sort"                  | sort: unknown field
+            workloads  | "name":"db"         | "name":""               | name '' is not a valid object name
+            pending    |                     | 0                       | is '0': schema 1 has no such key; remove it
             """)
     void a_record_edited_into_nonsense_is_unreadable_and_says_why(String key, String from, String to, String told) {
         var data = written();
@@ -274,7 +274,7 @@ class GroupRecordsTest {
                 ? to
                 : old.replaceFirst(java.util.regex.Pattern.quote(from), to == null ? "" : to));
 
-        assertThat(unreadable(data)).startsWith("record ConfigMap shop/quorate-group-db, data.")
+        assertThat(unreadable(data)).startsWith("record ConfigMap shop/quorate-group-db is invalid: data.")
                 .contains("data." + key, told, "Restore the record as it was").doesNotContain("\n", "java", "null\"");
     }
 
@@ -308,7 +308,7 @@ class GroupRecordsTest {
         var data = written();
         data.put("history", "x\n".repeat(100_000));
 
-        assertThat(unreadable(data)).contains("data.history is 'x x x", "no JSON").hasSizeLessThan(500);
+        assertThat(unreadable(data)).contains("data.history is 'x x x", "invalid JSON").hasSizeLessThan(500);
     }
 
     @Test

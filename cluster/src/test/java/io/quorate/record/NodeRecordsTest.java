@@ -71,44 +71,44 @@ class NodeRecordsTest {
     /** Key; what is replaced in its value (all of it where empty) by what; what is told. */
     @ParameterizedTest(name = "{0}: {2}")
     @CsvSource(delimiter = '|', textBlock = """
-            schema      |                    | 2                     | is '2': expected is '1'
-            node        |                    | w2                    | is 'w2': expected is 'w1'
-            recovery    |                    | UP                    | recovery 'UP' is none of up, down
-            recovery    |                    | ''                    | recovery '' is none of up, down
-            since       |                    | yesterday             | since 'yesterday' is no time
-            losses      |                    | ["yesterday"]         | losses 'yesterday' is no time
+            schema      |                    | 2                     | is '2': the expected value is '1'
+            node        |                    | w2                    | is 'w2': the expected value is 'w1'
+            recovery    |                    | UP                    | recovery 'UP' is not one of up, down
+            recovery    |                    | ''                    | recovery '' is not one of up, down
+            since       |                    | yesterday             | since 'yesterday' is not a timestamp
+            losses      |                    | ["yesterday"]         | losses 'yesterday' is not a timestamp
             losses      |                    | null                  | losses is missing
             groups      |                    | null                  | groups is missing
             groups      |                    | [null]                | an entry of groups is missing
-            groups      |                    | [1]                   | missing, or not of its type
-            groups      |                    | ["shop/db"            | no JSON
-            allocations |                    | ''                    | missing, or not of its type
+            groups      |                    | [1]                   | missing or of the wrong type
+            groups      |                    | ["shop/db"            | invalid JSON
+            allocations |                    | ''                    | missing or of the wrong type
             allocations |                    | null                  | allocations is missing
             allocations |                    | [null]                | an entry of allocations is missing
-            allocations |                    | [{}]                  | epoch: missing, or not of its type
+            allocations |                    | [{}]                  | epoch: missing or of the wrong type
             allocations | "uid-db"           | "uid-web"             | a groupUID is listed twice
             allocations | "uid-db"           | null                  | groupUID is missing
             allocations | "shop/db"          | ""                    | group is empty
             allocations | "epoch":7          | "epoch":-1            | epoch -1 is out of range
-            allocations | "epoch":7          | "epoch":1e3           | epoch: missing, or not of its type
+            allocations | "epoch":7          | "epoch":1e3           | epoch: missing or of the wrong type
             allocations | "epoch":7          | "epoch":9223372036854775807 | is out of range
             allocations | "cpu":"0.5"        | "cpu":null            | requests.cpu is missing
-            allocations | "cpu":"0.5"        | "cpu":0.5             | missing, or not of its type
-            allocations | "cpu":"0.5"        | "cpu":"-2"            | requests.cpu '-2' is no amount
-            allocations | "cpu":"0.5"        | "cpu":"500m"          | requests.cpu '500m' is no amount
-            allocations | "cpu":"0.5"        | "cpu":"1e1000000000"  | requests.cpu '1e1000000000' is no amount
-            allocations | "cpu":"0.5"        | "cpu":"0.0005"        | requests.cpu '0.0005' is no amount
+            allocations | "cpu":"0.5"        | "cpu":0.5             | missing or of the wrong type
+            allocations | "cpu":"0.5"        | "cpu":"-2"            | requests.cpu '-2' is not a number
+            allocations | "cpu":"0.5"        | "cpu":"500m"          | requests.cpu '500m' is not a number
+            allocations | "cpu":"0.5"        | "cpu":"1e1000000000"  | requests.cpu '1e1000000000' is not a number
+            allocations | "cpu":"0.5"        | "cpu":"0.0005"        | requests.cpu '0.0005' is not a number
             allocations | "apart":[]         | "apart":null          | apart is missing
             allocations | "shop/replica"     | null                  | an entry of apart is missing
             allocations | "requests":{}      | "requests":null       | requests is missing
-            allocations | "apart":[]         | "beside":[]           | beside: no such field
-            fence       |                    | boot-1                | no such key in schema 1
+            allocations | "apart":[]         | "beside":[]           | beside: unknown field
+            fence       |                    | boot-1                | schema 1 has no such key
             """)
     void a_record_edited_into_nonsense_is_refused_and_says_why(String key, String from, String to, String told) {
         var data = written();
         data.merge(key, to, (old, all) -> from == null ? all : old.replace(from, to));
 
-        assertRefused(data, "data." + key + " ", told, "Restore the record as it was", "delete it");
+        assertRefused(data, "data." + key + " ", told, "Restore the record's previous content", "delete the record");
     }
 
     @ParameterizedTest
@@ -133,6 +133,7 @@ class NodeRecordsTest {
         client.resource(new ConfigMapBuilder().withNewMetadata().withNamespace("quorate-system").withName("node-w1")
                 .addToLabels("quorate.io/record", "node").endMetadata().withData(data).build()).create();
         assertThatThrownBy(() -> records.read("w1")).isInstanceOf(UnreadableRecord.class)
-                .hasMessageStartingWith("record ConfigMap quorate-system/node-w1, ").hasMessageContainingAll(told);
+                .hasMessageStartingWith("record ConfigMap quorate-system/node-w1 is"
+                        + " invalid: ").hasMessageContainingAll(told);
     }
 }

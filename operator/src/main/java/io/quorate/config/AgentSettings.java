@@ -5,27 +5,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How the operator serves agents.
+ * The settings of the operator's endpoint for agents.
  *
- * @param port where they ask, 0 for any free one
- * @param host by which they call the operator
- * @param leaving whether new pods do not wait for agents any more
- * @param hold how long a node may run a group after it has lost the others
+ * @param port the port that agents connect to; 0 selects any free port
+ * @param host the host name that agents connect to, and that the server certificate is issued for
+ * @param leaving whether the agents are being removed, so that new pods no longer get the agent's CSI volume
+ * @param hold how long a node may keep running a group after it has lost contact with the group's other nodes
  */
 public record AgentSettings(int port, String host, boolean leaving, Duration hold) {
 
-    private static final Duration SHORTEST = Duration.ofSeconds(3);
+    private static final Duration MIN_HOLD = Duration.ofSeconds(3);
 
     /**
-     * From environment variables {@code QUORATE_AGENT_*}; empty if there are no agents.
+     * Reads the environment variables {@code QUORATE_AGENT_*}. Returns empty if {@code QUORATE_AGENT_PORT} is unset, which disables agents.
      *
-     * @throws IllegalArgumentException naming variable, value and remedy
+     * @throws IllegalArgumentException if a variable is invalid; the message names the variable, its value and the remedy
      */
     public static Optional<AgentSettings> from(Map<String, String> env, String namespace) {
         return Optional.ofNullable(env.get("QUORATE_AGENT_PORT"))
                 .map(port -> new AgentSettings(Settings.port("QUORATE_AGENT_PORT", port),
                         env.getOrDefault("QUORATE_AGENT_HOST", "quorate-agents." + namespace + ".svc"),
                         env.getOrDefault("QUORATE_AGENT_LEAVING", "false").equals("true"),
-                        Settings.duration(env, "QUORATE_AGENT_HOLD", "8s", SHORTEST, "3s")));
+                        Settings.duration(env, "QUORATE_AGENT_HOLD", "8s", MIN_HOLD, "3s")));
     }
 }

@@ -43,16 +43,16 @@ public record Settings(String namespace, Set<String> watched, Optional<String> l
     public static Settings from(Map<String, String> env) {
         var namespace = env.getOrDefault("QUORATE_NAMESPACE", "quorate-system");
         check(LABEL.matcher(namespace).matches(), "QUORATE_NAMESPACE", namespace,
-                "is no namespace; write for example quorate-system");
+                "is not a valid namespace name; use a name such as quorate-system");
         var watched = words(env, "QUORATE_WATCH_NAMESPACES", "");
         check(watched.stream().allMatch(LABEL.asMatchPredicate()), "QUORATE_WATCH_NAMESPACES",
-                env.get("QUORATE_WATCH_NAMESPACES"), "is no list of namespaces; write for example shop,web");
+                env.get("QUORATE_WATCH_NAMESPACES"), "is not a list of namespace names; use a list such as shop,web");
         var lease = env.getOrDefault("QUORATE_LEASE_NAME", "quorate").strip();
         check(lease.isEmpty() || LABEL.matcher(lease).matches(), "QUORATE_LEASE_NAME", lease,
-                "is no name of a Lease; write for example quorate, or nothing for no leader election");
+                "is not a valid Lease name; use a name such as quorate, or an empty value to disable leader election");
         var kubelets = words(env, "QUORATE_KUBELET_MANAGERS", "kubelet,k3s,kubelite");
         check(!kubelets.isEmpty(), "QUORATE_KUBELET_MANAGERS", env.get("QUORATE_KUBELET_MANAGERS"),
-                "names no field manager; write kubelet");
+                "lists no field manager; use a name such as kubelet");
         return new Settings(namespace, watched, Optional.of(lease).filter(name -> !name.isEmpty()),
                 duration(env, "QUORATE_NODE_DOWN_AFTER", "20s", SHORTEST, "12s"),
                 duration(env, "QUORATE_MASS_SILENCE_DELAY", "60s", Duration.ZERO, "0s"),
@@ -77,7 +77,7 @@ public record Settings(String namespace, Set<String> watched, Optional<String> l
 
     static int port(String name, String value) {
         check(value.matches("\\d{1,5}") && Integer.parseInt(value) <= 65_535, name, value,
-                "is no port; from 0 to 65535");
+                "is not a port; use a number from 0 to 65535");
         return Integer.parseInt(value);
     }
 
@@ -89,7 +89,7 @@ public record Settings(String namespace, Set<String> watched, Optional<String> l
     private static int percent(Map<String, String> env, String name, String otherwise) {
         var value = env.getOrDefault(name, otherwise);
         check(value.matches("[1-9]\\d?|100"), name, value,
-                "is no share in percent; from 1 to 100, where 100 holds nothing back");
+                "is not a percentage; use a number from 1 to 100, where 100 disables the limit");
         return Integer.parseInt(value);
     }
 
@@ -102,9 +102,11 @@ public record Settings(String namespace, Set<String> watched, Optional<String> l
                 return duration;
             }
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(name + "=" + value + " is no duration; write for example 20s or 1m30s",
+            throw new IllegalArgumentException(name + "=" + value + " is not a duration; use a value such as 20s or"
+                    + " 1m30s",
                     e);
         }
-        throw new IllegalArgumentException(name + "=" + value + " is out of range; from " + least + " to 1h");
+        throw new IllegalArgumentException(name + "=" + value + " is out of range; use a duration from " + least
+                + " to 1h");
     }
 }

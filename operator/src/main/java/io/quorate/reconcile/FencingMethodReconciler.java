@@ -108,9 +108,9 @@ public final class FencingMethodReconciler implements Reconciler<FencingMethod> 
                 .collect(Collectors.groupingBy(n -> Nodes.machine(n).bootId(), TreeMap::new,
                         Collectors.mapping(n -> n.getMetadata().getName(), Collectors.toList())))
                 .values().stream().filter(same -> same.size() > 1).findFirst()
-                .map(same -> same.size() + " nodes have one boot id, " + same.getFirst() + " and " + same.get(1)
-                        + " among them: a restart of theirs does not show, and after a fence a person has to take the"
-                        + " out-of-service taint off")
+                .map(same -> same.size() + " nodes have the same boot ID, including " + same.getFirst()
+                        + " and " + same.get(1) + ", so Quorate cannot detect their reboots; after a fence, remove the"
+                        + " out-of-service taint manually")
                 .orElse("");
     }
 

@@ -13,32 +13,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells a group that the API server refuses its finalizer. The framework puts that on before it asks anybody to look after
- * the group, and tells of its failures in this way alone.
+ * Reports in a group's status that the API server rejects the group's finalizer. JOSDK adds the finalizer before it calls the reconciler,
+ * so the reconciler never sees that failure; it is only visible through JOSDK's {@link Metrics} hook.
  */
 public record FinalizerErrorReporter(Reporter reporter) implements Metrics {
 
     private static final Logger LOG = LoggerFactory.getLogger(FinalizerErrorReporter.class);
 
     @Override
-    public void failedReconciliation(HasMetadata object, Exception failure, Map<String, Object> about) {
+    public void failedReconciliation(HasMetadata object, Exception failure, Map<String, Object> metadata) {
         if (object instanceof ResourceGroup group && !group.hasFinalizer(Names.RELEASE)) {
-            KubernetesApi.told(failure).filter(FinalizerErrorReporter::lasting).ifPresent(e -> tell(group, e));
+            KubernetesApi.told(failure).filter(FinalizerErrorReporter::isPersistent).ifPresent(e -> report(group, e));
         }
     }
 
-    /** Refused, or a webhook does not answer. */
-    private static boolean lasting(ApiException e) {
+    /** Whether the request was rejected, or failed with the 500 that an unreachable admission webhook causes. */
+    private static boolean isPersistent(ApiException e) {
         return e.refused() || e.code() == HttpURLConnection.HTTP_INTERNAL_ERROR;
     }
 
-    private void tell(ResourceGroup group, ApiException refusal) {
+    private void report(ResourceGroup group, ApiException rejection) {
         try {
-            reporter.refused(group, "finalizer " + Names.RELEASE + ": " + refusal.getMessage());
+            reporter.refused(group, "finalizer " + Names.RELEASE + ": " + rejection.getMessage());
         } catch (ApiException e) {
-            // The framework would not try again.
-            LOG.warn("{}: what keeps it from being looked after is not told: {}", group.getMetadata().getName(),
-                    e.getMessage());
+            // If this hook threw, JOSDK would not schedule the retry.
+            LOG.warn("Cannot report the rejected finalizer in the status of ResourceGroup {}/{}; retrying: {}",
+                    group.getMetadata().getNamespace(), group.getMetadata().getName(), e.getMessage());
         }
     }
 }

@@ -251,8 +251,10 @@ public final class NodeFenceReconciler implements Reconciler<NodeFence> {
                     if (done) {
                         events.tell(fence, false, what == FenceTaint.SET ? "OutOfServiceSet" : "OutOfServiceTakenOff",
                                 what == FenceTaint.SET
-                                        ? fence.getSpec().node() + " is declared out of service: its volumes detach"
-                                        : fence.getSpec().node() + " has booted and its volumes are detached");
+                                        ? "Added the out-of-service taint to " + fence.getSpec().node() + ", so that"
+                                                + " its volumes are detached"
+                                        : "Removed the out-of-service taint from " + fence.getSpec().node()
+                                                + ": the node has rebooted and its volumes are detached");
                     }
                     yield done ? Optional.empty() : Optional.of(again);
                 } catch (ApiException e) {
@@ -261,9 +263,10 @@ public final class NodeFenceReconciler implements Reconciler<NodeFence> {
                     }
                     if (refused.add(fence.getMetadata().getName())) {
                         events.tell(fence, true, "OutOfServiceRefused", (e.code() == HttpURLConnection.HTTP_FORBIDDEN
-                                ? "install the chart with fencing.outOfService=true: "
-                                : "let the webhook or policy that refuses it allow Quorate to change the taints of "
-                                        + fence.getSpec().node() + ": ")
+                                ? "Cannot change the taints of " + fence.getSpec().node() + "; install the chart with"
+                                        + " fencing.outOfService=true: "
+                                : "Cannot change the taints of " + fence.getSpec().node() + "; allow Quorate to do so"
+                                        + " in the webhook or policy that rejects the change: ")
                                 + e.getMessage());
                     }
                     yield Optional.of(UNTIL_BACK);

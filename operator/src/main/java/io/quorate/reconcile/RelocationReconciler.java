@@ -67,8 +67,8 @@ public final class RelocationReconciler implements Reconciler<Relocation> {
         }
         var now = clock.instant();
         var left = Duration.between(now, Instant.parse(spec.until()));
-        reporter.tell(relocation, left.isPositive() ? Phase.WAITING : Phase.EXPIRED, "there is no ResourceGroup "
-                + spec.group() + " in namespace " + meta.getNamespace() + "; create it, or delete this request");
+        reporter.tell(relocation, left.isPositive() ? Phase.WAITING : Phase.EXPIRED, "ResourceGroup " + spec.group()
+                + " does not exist in namespace " + meta.getNamespace() + "; create it, or delete this Relocation");
         return left.isPositive() ? Optional.of(left) : kept(relocation, now);
     }
 

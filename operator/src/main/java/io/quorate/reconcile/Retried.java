@@ -20,10 +20,10 @@ final class Retried {
         try {
             return look.get();
         } catch (ApiException e) {
-            LOG.warn("{} {}: tried again: {}", object.getKind(), name, e.getMessage());
+            LOG.warn("Cannot reconcile {} {}; retrying: {}", object.getKind(), name, e.getMessage());
             throw e;
         } catch (RuntimeException e) {
-            LOG.error("{} {}: tried again after a mistake of Quorate's own", object.getKind(), name, e);
+            LOG.error("Cannot reconcile {} {} because of a bug in Quorate; retrying", object.getKind(), name, e);
             throw e;
         }
     }

@@ -38,26 +38,26 @@ class SettingsTest {
 
     @ParameterizedTest(name = "{0}={1}")
     @CsvSource(delimiter = '|', textBlock = """
-            QUORATE_NODE_DOWN_AFTER  | soon       | is no duration; write for example 20s or 1m30s
-            QUORATE_NODE_DOWN_AFTER  | ''         | is no duration; write for example 20s or 1m30s
-            QUORATE_NODE_DOWN_AFTER  | 20         | is no duration; write for example 20s or 1m30s
-            QUORATE_NODE_DOWN_AFTER  | -20s       | is no duration; write for example 20s or 1m30s
-            QUORATE_NODE_DOWN_AFTER  | 0s         | is out of range; from 12s to 1h
-            QUORATE_NODE_DOWN_AFTER  | 11.999s    | is out of range; from 12s to 1h
-            QUORATE_NODE_DOWN_AFTER  | 1h1ms      | is out of range; from 12s to 1h
-            QUORATE_NODE_DOWN_AFTER  | 99999999999999999999h | is no duration; write for example 20s or 1m30s
-            QUORATE_MASS_SILENCE_DELAY | 61m      | is out of range; from 0s to 1h
-            QUORATE_FENCE_SHARE      | 0          | is no share in percent; from 1 to 100, where 100 holds nothing back
-            QUORATE_FENCE_SHARE      | 101        | is no share in percent; from 1 to 100, where 100 holds nothing back
-            QUORATE_FENCE_SHARE      | 30%        | is no share in percent; from 1 to 100, where 100 holds nothing back
-            QUORATE_NAMESPACE        | ''         | is no namespace; write for example quorate-system
-            QUORATE_NAMESPACE        | Ops        | is no namespace; write for example quorate-system
-            QUORATE_NAMESPACE        | a/b        | is no namespace; write for example quorate-system
-            QUORATE_WATCH_NAMESPACES | shop;web   | is no list of namespaces; write for example shop,web
-            QUORATE_WATCH_NAMESPACES | shop,Web   | is no list of namespaces; write for example shop,web
-            QUORATE_LEASE_NAME       | my lease   | is no name of a Lease; write for example quorate, or nothing for no leader election
-            QUORATE_KUBELET_MANAGERS | ''         | names no field manager; write kubelet
-            QUORATE_KUBELET_MANAGERS | ,          | names no field manager; write kubelet
+            QUORATE_NODE_DOWN_AFTER  | soon       | is not a duration; use a value such as 20s or 1m30s
+            QUORATE_NODE_DOWN_AFTER  | ''         | is not a duration; use a value such as 20s or 1m30s
+            QUORATE_NODE_DOWN_AFTER  | 20         | is not a duration; use a value such as 20s or 1m30s
+            QUORATE_NODE_DOWN_AFTER  | -20s       | is not a duration; use a value such as 20s or 1m30s
+            QUORATE_NODE_DOWN_AFTER  | 0s         | is out of range; use a duration from 12s to 1h
+            QUORATE_NODE_DOWN_AFTER  | 11.999s    | is out of range; use a duration from 12s to 1h
+            QUORATE_NODE_DOWN_AFTER  | 1h1ms      | is out of range; use a duration from 12s to 1h
+            QUORATE_NODE_DOWN_AFTER  | 99999999999999999999h | is not a duration; use a value such as 20s or 1m30s
+            QUORATE_MASS_SILENCE_DELAY | 61m      | is out of range; use a duration from 0s to 1h
+            QUORATE_FENCE_SHARE      | 0          | is not a percentage; use a number from 1 to 100, where 100 disables the limit
+            QUORATE_FENCE_SHARE      | 101        | is not a percentage; use a number from 1 to 100, where 100 disables the limit
+            QUORATE_FENCE_SHARE      | 30%        | is not a percentage; use a number from 1 to 100, where 100 disables the limit
+            QUORATE_NAMESPACE        | ''         | is not a valid namespace name; use a name such as quorate-system
+            QUORATE_NAMESPACE        | Ops        | is not a valid namespace name; use a name such as quorate-system
+            QUORATE_NAMESPACE        | a/b        | is not a valid namespace name; use a name such as quorate-system
+            QUORATE_WATCH_NAMESPACES | shop;web   | is not a list of namespace names; use a list such as shop,web
+            QUORATE_WATCH_NAMESPACES | shop,Web   | is not a list of namespace names; use a list such as shop,web
+            QUORATE_LEASE_NAME       | my lease   | is not a valid Lease name; use a name such as quorate, or an empty value to disable leader election
+            QUORATE_KUBELET_MANAGERS | ''         | lists no field manager; use a name such as kubelet
+            QUORATE_KUBELET_MANAGERS | ,          | lists no field manager; use a name such as kubelet
             """)
     void a_bad_value_is_refused_with_its_variable_and_the_remedy(String variable, String value, String told) {
         assertThatThrownBy(() -> Settings.from(Map.of(variable, value))).isInstanceOf(IllegalArgumentException.class)
@@ -69,9 +69,9 @@ class SettingsTest {
     void a_bad_port_is_refused(String value) {
         assertThatThrownBy(() -> Settings.port(Map.of("QUORATE_HTTP_PORT", value)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("QUORATE_HTTP_PORT=" + value + " is no port; from 0 to 65535");
+                .hasMessage("QUORATE_HTTP_PORT=" + value + " is not a port; use a number from 0 to 65535");
         assertThatThrownBy(() -> Settings.webhookPort(Map.of("QUORATE_WEBHOOK_PORT", value)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("QUORATE_WEBHOOK_PORT=" + value + " is no port; from 0 to 65535");
+                .hasMessage("QUORATE_WEBHOOK_PORT=" + value + " is not a port; use a number from 0 to 65535");
     }
 }

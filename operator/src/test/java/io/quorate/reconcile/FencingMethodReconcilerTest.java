@@ -60,14 +60,15 @@ class FencingMethodReconcilerTest {
 
         assertThat(methods.look(method(JOB))).contains(Duration.ofSeconds(5));
         assertThat(ready()).returns("False", Condition::getStatus).returns("TemplateMissing", Condition::getReason)
-                .returns("there is no PodTemplate quorate-system/power; create it", Condition::getMessage);
+                .returns("PodTemplate quorate-system/power does not exist; create it", Condition::getMessage);
 
         methods.look(method(REMEDIATION));
-        assertThat(ready()).returns("there is no FenceTemplate s/t; create it", Condition::getMessage);
+        assertThat(ready()).returns("FenceTemplate s/t does not exist; create it", Condition::getMessage);
     }
 
     @ParameterizedTest
-    @CsvSource({"403, Forbidden, allow it", "422, Refused, correct the template", "400, Refused, correct the template"})
+    @CsvSource({"403, Forbidden, to allow the request", "422, Refused, correct the template", "400, Refused, correct"
+            + " the template"})
     void what_the_api_server_would_not_take_is_known_before(int code, String reason, String remedy) {
         api.objects.put("FenceTemplate t", new GenericKubernetesResource());
         api.refusal = code;
@@ -82,7 +83,7 @@ class FencingMethodReconcilerTest {
     /** They are tried, and would never be believed. */
     @ParameterizedTest
     @CsvSource({"customized-user-remediation.medik8s.io/v1alpha1, reports no result",
-            "storage-based-remediation.medik8s.io/v1alpha1, may still run"})
+            "storage-based-remediation.medik8s.io/v1alpha1, while it is still running"})
     void a_kind_that_never_says_that_a_node_has_stopped_is_named(String apiVersion, String why) {
         api.objects.put("FenceTemplate t", new GenericKubernetesResource());
 
@@ -129,7 +130,7 @@ class FencingMethodReconcilerTest {
         nodes.forEach(n -> n.setStatus(Manifests.read("{status: {nodeInfo: {bootID: b}}}", Node.class).getStatus()));
         methods.look(method(JOB.replace("{type", "{outOfService: AfterFence, type")));
         assertThat(ready()).returns("True", Condition::getStatus).extracting(Condition::getMessage).asString()
-                .startsWith("2 nodes have one boot id, w1 and w2 among them");
+                .startsWith("2 nodes have the same boot ID, including w1 and w2");
 
         methods.look(method(JOB));
         assertThat(ready().getMessage()).isEmpty();

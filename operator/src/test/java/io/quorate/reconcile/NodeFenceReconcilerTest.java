@@ -572,8 +572,9 @@ class NodeFenceReconcilerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"403, install the chart with fencing.outOfService=true",
-            "422, let the webhook or policy that refuses it allow Quorate to change the taints of w1"})
+    @CsvSource({"403, Cannot change the taints of w1; install the chart with fencing.outOfService=true",
+            "422, Cannot change the taints of w1; allow Quorate to do so in the webhook or policy that rejects the"
+                    + " change"})
     void who_refuses_to_declare_a_node_out_of_service_is_told_of_once(int code, String remedy) {
         fence(DONE.formatted(NOW.minusSeconds(60)));
         api.refusal = code;

@@ -490,13 +490,13 @@
 - {rule: a deleted group writes down what it lets go no more, file: core/rules/GroupDeletion.java, find: "p.node().isPresent() && !goesOn(s, p)", replace: "p.node().filter(n -> p.deleted() || !s.answers(n)).isPresent()"}
 - {rule: a deleted group writes nothing twice into its record, file: core/rules/GroupDeletion.java, find: "|| Lists.any(pods, s.unknowns()::contains)", replace: ""}
 - {rule: what was found stays on the machine that it was found on, file: core/rules/Rebuild.java, find: "found.map(i -> i.adopted(shown, s.state().now())).orElseGet(", replace: "Optional.<Instance>empty().orElseGet("}
-- {rule: a leftover of an earlier attempt keeps no other method away, file: act/Remediation.java, find: "return new Answer(Answer.Kind.NONE, \"waits until \"", replace: "return new Answer(Answer.Kind.RUNNING, \"waits until \""}
+- {rule: a leftover of an earlier attempt keeps no other method away, file: act/Remediation.java, find: "return new Answer(Answer.Kind.NONE, \"waiting for \"", replace: "return new Answer(Answer.Kind.RUNNING, \"waiting for \""}
 - {rule: a workload whose next pod would pass unseen is none, file: observe/workload/WorkloadReading.java, find: "return template == null || group.equals(labels(template.getMetadata()).get(Names.GROUP_LABEL))", replace: "return true"}
 - {rule: a partition keeps the template without the label, file: observe/workload/WorkloadReading.java, find: ".or(() -> HeldRollout.problem(set, pods))", replace: ""}
 - {rule: a paused Deployment makes pods without the label, file: observe/workload/WorkloadReading.java, find: ".or(() -> HeldRollout.problem(deployment, sets))", replace: ""}
 - {rule: what has lost its controller may run, file: observe/workload/WorkloadReading.java, find: ".map(maker.controller()::equals).orElse(true))", replace: ".map(maker.controller()::equals).orElse(false))"}
 - {rule: what is held is seen, file: act/PodPatch.java, find: "holding.label(Names.GROUP_LABEL, group).label(Names.RESOURCE_LABEL, resource);", replace: ""}
-- {rule: a misspelt expression stops nothing, file: observe/policy/Expressions.java, find: "throw new Unanswered(\"it is neither true nor false\");", replace: "return false;"}
+- {rule: a misspelt expression stops nothing, file: observe/policy/Expressions.java, find: "throw new Unanswered(\"the result is not a boolean\");", replace: "return false;"}
 - {rule: what ended long ago does not stand in the way, file: observe/Observer.java, find: "others.values().removeIf(ObservedPod::over);", replace: ""}
 - {rule: only what has ended is left out, file: core/state/ObservedPod.java, find: "return terminal() && phaseByKubelet && !containers.isEmpty()", replace: "return phaseByKubelet && !containers.isEmpty()"}
 - {rule: a lost node is given up only where the group could start afterwards, file: core/rules/Failover.java, find: "StartBlockers.after(s, node.name()).filter(Refusal::lasting)", replace: "Optional.<Refusal>empty()"}
@@ -521,7 +521,7 @@
 - {rule: nobody has a pod made without quorum, file: core/rules/NextPod.java, find: "s.declared().run() != Declaration.Run.ALWAYS || !s.quorum().yes()", replace: "false"}
 - {rule: nothing is stopped for a pod that would be refused, file: core/rules/ClaimReview.java, find: ".refusing()", replace: ".refusing().filter(_ -> false)"}
 - {rule: a refusal that looks like a lost race is told, file: act/Actor.java, find: "&& unchanged(seen, sight).isEmpty()", replace: ""}
-- {rule: an owner that a claim excludes is passed over, file: observe/capacity/Barriers.java, find: ".filter(n -> !n.equals(node.getMetadata().getName())).map(n -> \"claim \"", replace: ".filter(n -> false).map(n -> \"claim \""}
+- {rule: an owner that a claim excludes is passed over, file: observe/capacity/Barriers.java, find: ".filter(n -> !n.equals(node.getMetadata().getName())).map(n -> \"PersistentVolumeClaim \"", replace: ".filter(n -> false).map(n -> \"PersistentVolumeClaim \""}
 - {rule: who may run nowhere until somebody changes something asks for a person, file: core/report/StalledCondition.java, find: ".or(() -> unplaced(s))", replace: ""}
 - {rule: what another operator can fence this one cannot, file: port/client/KubernetesApi.java, find: ".filter(m -> OperatorScope.isManagedBy(operator, m))", replace: ""}
 - {rule: a start is timed by who looks on and not by who admitted it, file: core/rules/StartTimeout.java, find: "s.state().now().plus(l).minus(p.notReadyFor())", replace: "instance.since().plus(l)"}

@@ -34,7 +34,7 @@ public final class Field {
 
     public static String name(String field, String value) {
         if (!NAME.matcher(present(field, value)).matches()) {
-            throw new IllegalArgumentException(field + " '" + value + "' is no name of an object");
+            throw new IllegalArgumentException(field + " '" + value + "' is not a valid object name");
         }
         return value;
     }
@@ -55,21 +55,22 @@ public final class Field {
                 return instant;
             }
         } catch (DateTimeException e) {
-            throw new IllegalArgumentException(field + " '" + value + "' is no time such as 2026-11-23T12:00:00Z", e);
+            throw new IllegalArgumentException(field + " '" + value + "' is not a timestamp such as"
+                    + " 2026-11-23T12:00:00Z", e);
         }
-        throw new IllegalArgumentException(field + " '" + value + "' is out of range, from 1970 to 9999");
+        throw new IllegalArgumentException(field + " '" + value + "' is outside the years 1970 to 9999");
     }
 
     public static int count(String field, int value) {
         if (value < 0) {
-            throw new IllegalArgumentException(field + " " + value + " is below 0");
+            throw new IllegalArgumentException(field + " " + value + " is negative");
         }
         return value;
     }
 
     public static long epoch(String field, long value) {
         if (value < 0 || value > HIGHEST_EPOCH) {
-            throw new IllegalArgumentException(field + " " + value + " is out of range, from 0 to " + HIGHEST_EPOCH);
+            throw new IllegalArgumentException(field + " " + value + " is outside the range 0 to " + HIGHEST_EPOCH);
         }
         return value;
     }

@@ -57,10 +57,10 @@ public final class Json {
                         .collect(Collectors.joining("."))
                 : "";
         return (at.isEmpty() ? "" : at + ": ") + switch (e) {
-            case UnrecognizedPropertyException _ -> "no such field";
-            case JsonMappingException m when m.getCause() instanceof StreamReadException -> "no JSON";
-            case JsonMappingException _ -> "missing, or not of its type";
-            default -> "no JSON";
+            case UnrecognizedPropertyException _ -> "unknown field";
+            case JsonMappingException m when m.getCause() instanceof StreamReadException -> "invalid JSON";
+            case JsonMappingException _ -> "missing or of the wrong type";
+            default -> "invalid JSON";
         };
     }
 
@@ -74,7 +74,7 @@ public final class Json {
             Function<E, String> written) {
         Field.present(field, word);
         return Arrays.stream(type.getEnumConstants()).filter(c -> written.apply(c).equals(word)).findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(field + " '" + word + "' is none of "
+                .orElseThrow(() -> new IllegalArgumentException(field + " '" + word + "' is not one of "
                         + Arrays.stream(type.getEnumConstants()).map(written).collect(Collectors.joining(", "))));
     }
 }

@@ -6,10 +6,7 @@ import java.util.stream.Stream;
 
 /** The values of {@code QUORATE_LOG_LEVEL}, most severe first, and the java.util.logging levels that SLF4J maps them to. */
 enum LogLevel {
-    ERROR,
-    WARN,
-    INFO,
-    DEBUG;
+    ERROR, WARN, INFO, DEBUG;
 
     /** @throws IllegalArgumentException if the value is not the label of a level */
     static LogLevel parse(String value) {
@@ -33,5 +30,7 @@ enum LogLevel {
     }
 
     /** The name in the environment variable and in JSON records. */
-    String label() { return name().toLowerCase(Locale.ROOT); }
+    String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
 }

@@ -101,7 +101,8 @@ class LogTest {
 
         logger.log(Level.SEVERE, "failed", new IllegalStateException("outer", new IOException("inner")));
 
-        assertThat(output()).containsOnlyOnce("\n").contains("IllegalStateException: outer\\n\\tat io.quorate.log.LogTest",
+        assertThat(output()).containsOnlyOnce("\n").contains(
+                "IllegalStateException: outer\\n\\tat io.quorate.log.LogTest",
                 "Caused by: java.io.IOException: inner");
     }
 
@@ -138,8 +139,10 @@ class LogTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"io.fabric8.kubernetes.client.http.HttpLoggingInterceptor", "io.javaoperatorsdk.operator.Operator",
-            "io.netty.handler.ssl.SslHandler", "io.grpc.internal.ServerImpl", "com.sun.net.httpserver", "jdk.event.security"})
+    @ValueSource(strings = {"io.fabric8.kubernetes.client.http.HttpLoggingInterceptor",
+            "io.javaoperatorsdk.operator.Operator",
+            "io.netty.handler.ssl.SslHandler", "io.grpc.internal.ServerImpl", "com.sun.net.httpserver",
+            "jdk.event.security"})
     void debug_does_not_apply_to_libraries_which_would_log_credentials(String library) {
         Log.configure(Map.of("QUORATE_LOG_LEVEL", "debug"));
 
@@ -179,7 +182,8 @@ class LogTest {
     }
 
     private static void logAtEveryLevel(Logger logger) {
-        Stream.of(Level.FINEST, Level.FINE, Level.INFO, Level.WARNING, Level.SEVERE).forEach(l -> logger.log(l, "example"));
+        Stream.of(Level.FINEST, Level.FINE, Level.INFO, Level.WARNING, Level.SEVERE)
+                .forEach(l -> logger.log(l, "example"));
     }
 
     private Stream<String> levels() { return output().lines().map(line -> line.split(" ", 3)[1]); }

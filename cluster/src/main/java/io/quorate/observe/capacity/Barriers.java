@@ -41,7 +41,7 @@ final class Barriers {
         pods.forEach(p -> selector(labels, p).forEach(barriers::add));
         pods.forEach(p -> affinity(labels, p).forEach(barriers::add));
         volumes.entrySet().stream().filter(v -> !selected(v.getValue(), labels)).map(Map.Entry::getKey).sorted()
-                .forEach(v -> barriers.add("volume " + v + " cannot be reached from there"));
+                .forEach(v -> barriers.add("volume " + v + " is not accessible from the node"));
         return List.copyOf(barriers);
     }
 
@@ -49,9 +49,11 @@ final class Barriers {
     static Stream<String> promised(Node node, List<PersistentVolumeClaim> claims) {
         return claims.stream().filter(c -> blank(c.getSpec().getVolumeName())).flatMap(c -> Optional
                 .ofNullable(c.getMetadata().getAnnotations()).map(a -> a.get(SELECTED_NODE)).stream()
-                .filter(n -> !n.equals(node.getMetadata().getName())).map(n -> "claim " + c.getMetadata().getName()
-                        + " was promised to " + n + ", and has no volume yet; if " + n + " does not come back, free it:"
-                        + " kubectl -n " + c.getMetadata().getNamespace() + " annotate pvc " + c.getMetadata().getName()
+                .filter(n -> !n.equals(node.getMetadata().getName())).map(n -> "PersistentVolumeClaim "
+                        + c.getMetadata().getName()
+                        + " is assigned to node " + n + " and has no volume yet; if " + n + " does not come back,"
+                        + " remove the assignment: kubectl -n " + c.getMetadata().getNamespace() + " annotate pvc "
+                        + c.getMetadata().getName()
                         + " " + SELECTED_NODE + "-"))
                 .distinct().sorted();
     }
@@ -89,14 +91,14 @@ final class Barriers {
     private static Stream<String> selector(Map<String, String> labels, Pod pod) {
         return Optional.ofNullable(pod.getSpec().getNodeSelector()).orElse(Map.of()).entrySet().stream()
                 .filter(e -> !e.getValue().equals(labels.get(e.getKey()))).map(e -> e.getKey() + "=" + e.getValue())
-                .sorted().map(e -> "lacks the label " + e + ", which nodeSelector asks for");
+                .sorted().map(e -> "the node lacks the label " + e + ", which the pod's nodeSelector requires");
     }
 
     private static Stream<String> affinity(Map<String, String> labels, Pod pod) {
         return Optional.ofNullable(pod.getSpec().getAffinity()).map(a -> a.getNodeAffinity())
                 .map(a -> a.getRequiredDuringSchedulingIgnoredDuringExecution()).stream()
                 .filter(s -> !selected(s, labels))
-                .map(s -> "is not what nodeAffinity asks for: " + s.getNodeSelectorTerms().stream()
+                .map(s -> "the node does not match the pod's nodeAffinity: " + s.getNodeSelectorTerms().stream()
                         .map(Barriers::words).collect(Collectors.joining(" or ")));
     }
 

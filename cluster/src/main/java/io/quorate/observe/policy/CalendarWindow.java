@@ -51,8 +51,8 @@ public record CalendarWindow(ExecutionTime openings, ZoneId zone, Duration durat
         var openings = openings(schedule);
         // Offsets such as +02:00 would pass ZoneId.of, and be wrong for half of the year.
         if (!ZoneId.getAvailableZoneIds().contains(timeZone)) {
-            throw bad("timeZone", timeZone, "is no time zone that is known here",
-                    "write one like Europe/Berlin or UTC");
+            throw bad("timeZone", timeZone, "is not a known time zone",
+                    "use an IANA name such as Europe/Berlin or UTC");
         }
         return new CalendarWindow(openings, ZoneId.of(timeZone), span(duration));
     }
@@ -60,7 +60,7 @@ public record CalendarWindow(ExecutionTime openings, ZoneId zone, Duration durat
     private static ExecutionTime openings(String schedule) {
         var openings = parse(schedule);
         if (openings.nextExecution(utc(LocalDateTime.of(2000, 1, 1, 0, 0))).isEmpty()) {
-            throw bad("schedule", schedule, "never opens", "name a day that its months have");
+            throw bad("schedule", schedule, "never matches a date", "use a day that exists in the selected months");
         }
         return openings;
     }
@@ -70,26 +70,26 @@ public record CalendarWindow(ExecutionTime openings, ZoneId zone, Duration durat
             // A CronJob takes one for the other.
             return ExecutionTime.forCron(new CronParser(CRON).parse(schedule.replace('?', '*')));
         } catch (IllegalArgumentException e) {
-            throw bad("schedule", schedule, "is no cron schedule (" + e.getMessage() + ")",
-                    "write five fields like 0 2 * * 6, or a macro like @weekly");
+            throw bad("schedule", schedule, "is not a valid cron schedule (" + e.getMessage() + ")",
+                    "use five fields such as 0 2 * * 6, or a macro such as @weekly");
         }
     }
 
     private static Duration span(String duration) {
-        var remedy = "write one like 2h or 90m";
+        var remedy = "use a duration such as 2h or 90m";
         try {
             var span = Durations.parse(duration);
             if (span.isPositive()) {
                 return span;
             }
         } catch (IllegalArgumentException e) {
-            throw bad("duration", duration, "cannot be read (" + e.getMessage() + ")", remedy);
+            throw bad("duration", duration, "is invalid (" + e.getMessage() + ")", remedy);
         }
-        throw bad("duration", duration, "is no time at all", remedy);
+        throw bad("duration", duration, "is not greater than zero", remedy);
     }
 
     private static IllegalArgumentException bad(String field, String value, String why, String remedy) {
-        return new IllegalArgumentException(FIELD + field + " \"" + value + "\" " + why + ": " + remedy);
+        return new IllegalArgumentException(FIELD + field + " \"" + value + "\" " + why + "; " + remedy);
     }
 
     /** Whether it is open then, and when that ends. */

@@ -30,7 +30,7 @@ public final class Durations {
             end = matcher.end();
         }
         if (end == 0 || end != text.length()) {
-            throw new IllegalArgumentException("no duration: " + text);
+            throw new IllegalArgumentException("not a duration: " + text);
         }
         if (millis > LONGEST_HOURS * (double) HOUR) {
             throw new IllegalArgumentException("longer than " + LONGEST_HOURS + "h: " + text);

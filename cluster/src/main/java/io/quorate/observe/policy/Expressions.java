@@ -83,7 +83,7 @@ public final class Expressions {
             if (program(expression).eval(Map.of(variable.title, value)) instanceof Boolean answer) {
                 return answer;
             }
-            throw new Unanswered("it is neither true nor false");
+            throw new Unanswered("the result is not a boolean");
         } catch (CelEvaluationException | RuntimeException e) {
             var message = String.valueOf(e.getCause() == null ? e.getMessage() : e.getCause().getMessage());
             throw new Unanswered(message.startsWith(PLACE) ? message.substring(message.indexOf(": ") + 2) : message);
@@ -146,7 +146,8 @@ public final class Expressions {
         try {
             return Quantity.getAmountInBytes(new Quantity(text)).doubleValue();
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("quantity('" + text + "') is none; write for example 64Gi", e);
+            throw new IllegalArgumentException("quantity('" + text + "') is not a valid quantity; use a value such"
+                    + " as 64Gi", e);
         }
     }
 
@@ -154,7 +155,7 @@ public final class Expressions {
         var sum = 0.0;
         for (var number : numbers) {
             if (!(number instanceof Number n)) {
-                throw new IllegalArgumentException("sum() of what is no number: " + number);
+                throw new IllegalArgumentException("sum() requires numbers, but the list contains: " + number);
             }
             sum += n.doubleValue();
         }

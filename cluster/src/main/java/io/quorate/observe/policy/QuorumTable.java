@@ -32,11 +32,11 @@ public final class QuorumTable {
             try {
                 var yes = expressions.holds(expression, owners(online, nodes));
                 verdicts.put(online,
-                        new Readiness(yes, (yes ? "enough" : "not enough") + " for spec.quorum.expression"));
+                        new Readiness(yes, "spec.quorum.expression is " + (yes ? "satisfied" : "not satisfied")));
             } catch (Expressions.Invalid | Expressions.Unanswered e) {
                 if (questions.get(online)) {
                     problems.add("spec.quorum.expression cannot be evaluated: " + e.getMessage()
-                            + "; correct it: nothing is started or stopped for quorum until then");
+                            + "; until you correct the expression, quorum neither starts nor stops the group");
                 }
             }
         }

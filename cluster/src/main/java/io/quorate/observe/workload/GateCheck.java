@@ -105,8 +105,9 @@ public final class GateCheck {
                     .anyMatch(g -> g.getName().equals(Names.GATE));
             return gated
                     ? Optional.empty()
-                    : Optional.of("new pods in namespace " + namespace + " are not put behind the gate " + Names.GATE
-                            + ": quorate-gate is missing or does not match; install the chart again");
+                    : Optional.of("new pods in namespace " + namespace + " do not get the scheduling gate " + Names.GATE
+                            + ": the admission policy or webhook quorate-gate is missing or does not match them;"
+                            + " reinstall the chart");
         } catch (ApiException e) {
             // A webhook that died with a lost node must not keep its groups from leaving it.
             if (!REFUSALS.contains(e.code()) && !failed(e)) {
@@ -114,9 +115,9 @@ public final class GateCheck {
             }
             return e.getMessage().contains(SHOWN) || failed(e) && (seen || e.getMessage().contains(WEBHOOK))
                     ? Optional.empty()
-                    : Optional.of("whether new pods in namespace " + namespace + " are put behind the gate "
-                            + Names.GATE + " cannot be told, the dry run of pod " + PROBE + " was refused: "
-                            + e.getMessage() + "; let it pass, or install the chart again");
+                    : Optional.of("cannot verify that new pods in namespace " + namespace + " get the scheduling gate "
+                            + Names.GATE + ", because the dry run of pod " + PROBE + " was rejected: "
+                            + e.getMessage() + "; allow that dry run, or reinstall the chart");
         }
     }
 

@@ -54,11 +54,11 @@ final class IdleReading {
     /** @param finished whether the Job that made the last pod had done its work before it went */
     Workload afterJob(String namespace, String group, String resource, String job, boolean finished) {
         if (finished) {
-            return new Workload.Done("Job " + job + " has done its work, and is gone", false);
+            return new Workload.Done("Job " + job + " has completed and was deleted", false);
         }
         return scheduled(namespace, group, resource) instanceof Workload.Done next
                 ? next
-                : new Workload.Failed("Job " + job + " is gone, and was not seen to succeed: create it again", false);
+                : new Workload.Failed("Job " + job + " was deleted before Quorate saw it succeed; recreate it", false);
     }
 
     /** A CronJob that is to make the next one. */
@@ -66,7 +66,7 @@ final class IdleReading {
         return api.cronJobs(namespace).stream()
                 .filter(c -> names(c.getSpec().getJobTemplate().getSpec().getTemplate(), group, resource)).findFirst()
                 .<Workload>map(
-                        c -> new Workload.Done("CronJob " + c.getMetadata().getName() + " waits for its next run",
+                        c -> new Workload.Done("CronJob " + c.getMetadata().getName() + " is waiting for its next run",
                                 false))
                 .orElseGet(Workload.None::new);
     }
@@ -86,7 +86,7 @@ final class IdleReading {
 
     private static Optional<Workload> scaled(Workload.Valid last, Integer replicas) {
         return Optional.ofNullable(replicas).filter(r -> r == 0).map(r -> new Workload.Idle(
-                last.kind() + " " + last.name() + ": spec.replicas is 0; set 1 to run it"));
+                last.kind() + " " + last.name() + ": spec.replicas is 0; set it to 1 to run the workload"));
     }
 
     private static Optional<Workload> ended(Job job) {
@@ -94,15 +94,15 @@ final class IdleReading {
         var conditions = Optional.ofNullable(job.getStatus()).map(s -> s.getConditions()).orElse(List.of()).stream()
                 .filter(c -> "True".equals(c.getStatus())).toList();
         if (conditions.stream().anyMatch(c -> c.getType().equals("Complete"))) {
-            return Optional.of(new Workload.Done(name + " has ended: Complete", true));
+            return Optional.of(new Workload.Done(name + " has completed", true));
         }
         var again = job.getMetadata().getOwnerReferences().stream().anyMatch(o -> o.getKind().equals("CronJob"));
         return conditions.stream().filter(c -> c.getType().equals("Failed")).findFirst()
-                .<Workload>map(c -> new Workload.Failed(name + " has ended: Failed"
-                        + Optional.ofNullable(c.getMessage()).map(m -> ", " + m).orElse("")
-                        + (again ? "" : "; delete it, and create it again"), again))
+                .<Workload>map(c -> new Workload.Failed(name + " has failed"
+                        + Optional.ofNullable(c.getMessage()).map(m -> ": " + m).orElse("")
+                        + (again ? "" : "; delete and recreate it"), again))
                 .or(() -> Optional.ofNullable(job.getSpec().getSuspend()).filter(s -> s)
-                        .map(s -> new Workload.Idle(name + ": spec.suspend is true; set false to run it")));
+                        .map(s -> new Workload.Idle(name + ": spec.suspend is true; set it to false to run the Job")));
     }
 
     private static Workload next(Workload.Valid last, ObjectMeta meta, Optional<String> refused, Instant since) {

@@ -66,8 +66,8 @@ public final class ObjectReading {
             if (e.code() != HttpURLConnection.HTTP_FORBIDDEN) {
                 throw e;
             }
-            return new Readiness(false, what + " may not be read by Quorate: allow get of its kind in a ClusterRole"
-                    + " labelled quorate.io/watched: \"true\"", before);
+            return new Readiness(false, what + " cannot be read because Quorate lacks the permission; grant get on its"
+                    + " kind in a ClusterRole labelled quorate.io/watched: \"true\"", before);
         }
     }
 
@@ -134,7 +134,7 @@ public final class ObjectReading {
         return object.get("status", "observedGeneration") instanceof Number seen
                 && object.getMetadata().getGeneration() != null
                 && seen.longValue() < object.getMetadata().getGeneration()
-                        ? Optional.of("has changed, and its controller has not seen that yet")
+                        ? Optional.of("has a change that its controller has not observed yet")
                         : Optional.empty();
     }
 
@@ -152,7 +152,8 @@ public final class ObjectReading {
         var holds = "True".equals(condition.get("status"));
         var type = String.valueOf(condition.get("type"));
         return TRUE_IF_READY.contains(type) && !holds || FALSE_IF_READY.contains(type) && holds
-                ? Optional.of("says " + type + "=" + condition.get("status") + " " + condition.get("reason"))
+                ? Optional.of("has the condition " + type + "=" + condition.get("status")
+                        + " " + condition.get("reason"))
                 : Optional.empty();
     }
 }

@@ -116,7 +116,7 @@ public final class WorkloadReading {
                 .map(own -> aside(check(namespace, group, own, makers), makers, own, resource))
                 .orElseGet(() -> invalid("several workloads carry the group's label ("
                         + String.join(", ", all.stream().map(Controller::words).toList())
-                        + "): keep the label in one pod template" + parts(resource)));
+                        + "); keep the label in only one pod template" + parts(resource)));
     }
 
     /**
@@ -161,13 +161,14 @@ public final class WorkloadReading {
         makers.keySet().stream().filter(PodReading::gated).forEach(pod -> {
             var maker = makers.get(pod);
             if (!maker.equals(own)) {
-                aside.put(pod.getMetadata().getUid(), maker.words() + " is another workload than " + own.words()
-                        + ", which the group runs: take " + Names.GROUP_LABEL + " out of its pod template"
+                aside.put(pod.getMetadata().getUid(), maker.words() + " is not the group's workload, which is "
+                        + own.words() + "; remove the label " + Names.GROUP_LABEL + " from the pod template of "
+                        + maker.words()
                         + parts(resource));
             } else {
                 found.kept().filter(k -> !k.equals(pod.getMetadata().getName())).ifPresent(
                         k -> aside.put(pod.getMetadata().getUid(),
-                                own.words() + " removes it once " + k + " is ready"));
+                                own.words() + " deletes this pod once " + k + " is ready"));
             }
         });
         return found.settingAside(aside);
@@ -175,8 +176,8 @@ public final class WorkloadReading {
 
     /** How several workloads run in one group. */
     private static String parts(String resource) {
-        return ", or, to run it on the same node, label that template " + Names.RESOURCE_LABEL
-                + ": NAME and name both " + resource + " and NAME in spec.resources";
+        return ", or, to run both on the same node, label the second template " + Names.RESOURCE_LABEL
+                + ": NAME and list both " + resource + " and NAME in spec.resources";
     }
 
     private static Optional<OwnerReference> controller(HasMetadata object) {
@@ -204,7 +205,7 @@ public final class WorkloadReading {
             case Workload.JOB -> api.job(namespace, name).map(j -> job(j, controller, group)).orElse(NONE);
             case Workload.POD -> new Found(new Workload.Valid(controller.kind(), name));
             default -> invalid(controller.words()
-                    + ": a group's pods come from one StatefulSet, Deployment or Job; use one of them");
+                    + " is not a supported workload; use a StatefulSet, Deployment or Job");
         };
     }
 
@@ -228,8 +229,9 @@ public final class WorkloadReading {
                 .flatMap(owner -> api.replicaSet(deployment.getMetadata().getNamespace(), owner.getName()).stream());
         var problem = tooMany(controller, "replicas", deployment.getSpec().getReplicas())
                 .or(() -> surges(deployment.getSpec().getStrategy())
-                        ? Optional.of(controller.words() + ": spec.strategy starts the new pod beside the old one; set"
-                                + " Recreate: kubectl -n " + deployment.getMetadata().getNamespace()
+                        ? Optional.of(controller.words() + ": spec.strategy starts the new pod while the old one is"
+                                + " still running; set it to Recreate: kubectl -n "
+                                + deployment.getMetadata().getNamespace()
                                 + " patch deployment " + controller.name()
                                 + " -p '{\"spec\":{\"strategy\":{\"type\":\"Recreate\",\"rollingUpdate\":null}}}'")
                         : unlabelled(controller, deployment.getSpec().getTemplate(), group))
@@ -251,7 +253,7 @@ public final class WorkloadReading {
         return number == null || number <= 1
                 ? Optional.empty()
                 : Optional.of(controller.words() + ": spec." + field + " is " + number
-                        + "; a group runs one instance, set 1");
+                        + ", but a group runs only one instance; set it to 1");
     }
 
     /** What it makes next would not wait at the gate, while this group believes that nothing runs. */
@@ -259,7 +261,7 @@ public final class WorkloadReading {
         return template == null || group.equals(labels(template.getMetadata()).get(Names.GROUP_LABEL))
                 ? Optional.empty()
                 : Optional.of(controller.words() + ": spec.template.metadata.labels lacks " + Names.GROUP_LABEL + ": "
-                        + group + ", so its next pod would pass the gate unseen; put it there");
+                        + group + ", so its next pod would start without the scheduling gate; add the label");
     }
 
     private static Map<String, String> labels(ObjectMeta meta) {

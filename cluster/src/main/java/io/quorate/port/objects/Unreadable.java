@@ -76,8 +76,10 @@ public final class Unreadable extends DelegatingDeserializer {
     private Object left(TokenBuffer text, String why, DeserializationContext context) throws IOException {
         try (var parser = text.asParserOnFirstToken()) {
             var object = (ObjectNode) context.readTree(parser);
-            LOG.warn("{} {} is left alone: {}", object.path("kind").asText(),
-                    object.at("/metadata/name").asText(), why);
+            var namespace = object.at("/metadata/namespace").asText();
+            LOG.warn("Ignoring {} {}, which"
+                    + " cannot be decoded: {}", object.path("kind").asText(),
+                    (namespace.isEmpty() ? "" : namespace + "/") + object.at("/metadata/name").asText(), why);
             object.remove("spec");
             object.withObjectProperty("metadata").withObjectProperty("annotations").put(WHY, why);
             try {

@@ -39,8 +39,9 @@ class BarriersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', nullValues = "-", value = {
-            "{zone: a}            | -", "{zone: b} | lacks the label zone=b, which nodeSelector asks for",
-            "{zone: a, disk: ssd} | lacks the label disk=ssd, which nodeSelector asks for"})
+            "{zone: a}            | -", "{zone: b} | the node lacks the label zone=b, which the pod's nodeSelector"
+                    + " requires",
+            "{zone: a, disk: ssd} | the node lacks the label disk=ssd, which the pod's nodeSelector requires"})
     void a_node_selector_wants_its_labels(String selector, String expected) {
         assertBarrier(node(NO_TAINT), pod("nodeSelector: " + selector), expected);
     }
@@ -48,17 +49,25 @@ class BarriersTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', nullValues = "-", value = {
             "{matchExpressions: [{key: zone, operator: In, values: [a, b]}]}     | -",
-            "{matchExpressions: [{key: zone, operator: In, values: [b]}]}        | is not what nodeAffinity asks for: zone=b",
-            "{matchExpressions: [{key: zone, operator: NotIn, values: [a]}]}     | is not what nodeAffinity asks for: zone not a",
+            "{matchExpressions: [{key: zone, operator: In, values: [b]}]}        | the node does not match the pod's"
+                    + " nodeAffinity: zone=b",
+            "{matchExpressions: [{key: zone, operator: NotIn, values: [a]}]}     | the node does not match the pod's"
+                    + " nodeAffinity: zone not a",
             "{matchExpressions: [{key: disk, operator: NotIn, values: [a]}]}     | -",
-            "{matchExpressions: [{key: disk, operator: Exists}]}                 | is not what nodeAffinity asks for: disk",
-            "{matchExpressions: [{key: zone, operator: DoesNotExist}]}           | is not what nodeAffinity asks for: no zone",
+            "{matchExpressions: [{key: disk, operator: Exists}]}                 | the node does not match the pod's"
+                    + " nodeAffinity: disk",
+            "{matchExpressions: [{key: zone, operator: DoesNotExist}]}           | the node does not match the pod's"
+                    + " nodeAffinity: no zone",
             "{matchExpressions: [{key: cores, operator: Gt, values: ['7']}]}     | -",
-            "{matchExpressions: [{key: cores, operator: Lt, values: ['8']}]}     | is not what nodeAffinity asks for: cores<8",
-            "{matchExpressions: [{key: zone, operator: Gt, values: ['7']}]}      | is not what nodeAffinity asks for: zone>7",
-            "{matchExpressions: [{key: zone, operator: Near, values: [a]}]}      | is not what nodeAffinity asks for: zone Near a",
+            "{matchExpressions: [{key: cores, operator: Lt, values: ['8']}]}     | the node does not match the pod's"
+                    + " nodeAffinity: cores<8",
+            "{matchExpressions: [{key: zone, operator: Gt, values: ['7']}]}      | the node does not match the pod's"
+                    + " nodeAffinity: zone>7",
+            "{matchExpressions: [{key: zone, operator: Near, values: [a]}]}      | the node does not match the pod's"
+                    + " nodeAffinity: zone Near a",
             "'{matchExpressions: [{key: zone, operator: In, values: [b]}]}, {matchExpressions: [{key: cores, operator: Exists}]}' | -",
-            "'{matchExpressions: [{key: zone, operator: In, values: [b]}, {key: cores, operator: Exists}]}' | is not what nodeAffinity asks for: zone=b and cores"})
+            "'{matchExpressions: [{key: zone, operator: In, values: [b]}, {key: cores, operator: Exists}]}' | the node"
+                    + " does not match the pod's nodeAffinity: zone=b and cores"})
     void required_node_affinity_wants_one_of_its_terms(String terms, String expected) {
         assertBarrier(node(NO_TAINT), pod("affinity: {nodeAffinity: {" + required(terms) + "}}"), expected);
     }
@@ -77,7 +86,7 @@ class BarriersTest {
                 """, NodeSelector.class);
 
         assertThat(Barriers.of(node(NO_TAINT), List.of(), Map.of("disk", from)))
-                .containsExactly("volume disk cannot be reached from there");
+                .containsExactly("volume disk is not accessible from the node");
     }
 
     @ParameterizedTest

@@ -139,8 +139,9 @@ class RoomReadingTest {
                 spec: {}
                 """, PersistentVolumeClaim.class));
 
-        assertThat(room(List.of()).barriers()).containsExactly("volume disk cannot be reached from there",
-                "claim later was promised to w2, and has no volume yet; if w2 does not come back, free it: kubectl -n"
+        assertThat(room(List.of()).barriers()).containsExactly("volume disk is not accessible from the node",
+                "PersistentVolumeClaim later is assigned to node w2 and has no volume yet; if w2 does not come back,"
+                        + " remove the assignment: kubectl -n"
                         + " shop annotate pvc later volume.kubernetes.io/selected-node-");
     }
 

@@ -168,15 +168,17 @@ class CalendarWindowTest {
             "0 2 1,,3 * *", "-1 * * * *", "@every 5m", "@reboot", "TZ=UTC 0 2 * * *"})
     void schedule_that_is_none_is_refused(String schedule) {
         assertThatThrownBy(() -> berlin(schedule, "2h")).isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("spec.failback.window.schedule \"" + schedule + "\" is no cron schedule (")
-                .hasMessageEndingWith("): write five fields like 0 2 * * 6, or a macro like @weekly");
+                .hasMessageStartingWith("spec.failback.window.schedule \"" + schedule + "\" is not a valid cron"
+                        + " schedule (")
+                .hasMessageEndingWith("); use five fields such as 0 2 * * 6, or a macro such as @weekly");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0 0 30 2 *", "0 0 31 2 *", "0 0 31 4,6,9,11 *"})
     void schedule_without_a_day_that_exists_is_refused(String schedule) {
         assertThatThrownBy(() -> berlin(schedule, "2h")).isInstanceOf(IllegalArgumentException.class).hasMessage(
-                "spec.failback.window.schedule \"" + schedule + "\" never opens: name a day that its months have");
+                "spec.failback.window.schedule \"" + schedule + "\" never matches a date; use a day that exists in the"
+                        + " selected months");
     }
 
     @ParameterizedTest
@@ -185,14 +187,16 @@ class CalendarWindowTest {
         assertThatThrownBy(() -> CalendarWindow.of("0 2 * * 6", zone, "2h"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("spec.failback.window.timeZone \"" + zone
-                        + "\" is no time zone that is known here: write one like Europe/Berlin or UTC");
+                        + "\" is not a known time zone; use an IANA name such as Europe/Berlin or UTC");
     }
 
     @ParameterizedTest
-    @CsvSource({"0s, is no time at all", "0h0m, is no time at all", "-2h, cannot be read (no duration: -2h)",
-            "2, cannot be read (no duration: 2)", "999999h, cannot be read (longer than 876000h: 999999h)"})
+    @CsvSource({"0s, is not greater than zero", "0h0m, is not greater than zero", "-2h, is invalid (not a"
+            + " duration: -2h)",
+            "2, is invalid (not a duration: 2)", "999999h, is invalid (longer than 876000h: 999999h)"})
     void duration_that_is_none_is_refused(String duration, String why) {
         assertThatThrownBy(() -> berlin("0 2 * * 6", duration)).isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("spec.failback.window.duration \"" + duration + "\" " + why + ": write one like 2h or 90m");
+                .hasMessage("spec.failback.window.duration \"" + duration + "\" " + why + "; use a duration such as 2h"
+                        + " or 90m");
     }
 }

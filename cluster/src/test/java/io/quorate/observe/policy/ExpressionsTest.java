@@ -47,9 +47,9 @@ class ExpressionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             online.map(o, o.alocatable.memory).sum() > 1 | key 'alocatable' is not present in map.
-            online.map(o, o.name).sum() > 1              | sum() of what is no number: w1
-            online[0].labels.zone                        | it is neither true nor false
-            online.size() > quantity('much')             | quantity('much') is none; write for example 64Gi
+            online.map(o, o.name).sum() > 1              | sum() requires numbers, but the list contains: w1
+            online[0].labels.zone                        | the result is not a boolean
+            online.size() > quantity('much')             | quantity('much') is not a valid quantity; use a value such as 64Gi
             """)
     void what_has_no_answer_says_why(String expression, String problem) {
         assertThatThrownBy(() -> expressions.holds(expression, OWNERS)).isInstanceOf(Expressions.Unanswered.class)

@@ -80,8 +80,9 @@ class GateCheckTest {
         answers.add(refusal(code, QUOTA));
         answers.add(refusal(422, OURS));
 
-        assertThat(gates.missing("shop")).hasValueSatisfying(why -> assertThat(why).contains("cannot be told", QUOTA,
-                "let it pass"));
+        assertThat(gates.missing("shop")).hasValueSatisfying(why -> assertThat(why).contains("cannot verify that"
+                + " new pods", QUOTA,
+                "allow that dry run"));
         assertThat(gates.missing("shop")).isEmpty();
     }
 

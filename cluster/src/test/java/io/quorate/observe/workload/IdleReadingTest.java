@@ -28,9 +28,9 @@ class IdleReadingTest {
 
     @ParameterizedTest(name = "{0} {1} {2}")
     @CsvSource(delimiter = '|', textBlock = """
-            StatefulSet | replicas: 0   | {} | StatefulSet db: spec.replicas is 0; set 1 to run it
-            Deployment  | replicas: 0   | {} | Deployment db: spec.replicas is 0; set 1 to run it
-            Job         | suspend: true | {} | Job db: spec.suspend is true; set false to run it
+            StatefulSet | replicas: 0   | {} | StatefulSet db: spec.replicas is 0; set it to 1 to run the workload
+            Deployment  | replicas: 0   | {} | Deployment db: spec.replicas is 0; set it to 1 to run the workload
+            Job         | suspend: true | {} | Job db: spec.suspend is true; set it to false to run the Job
             """)
     void a_workload_that_makes_no_pod_says_why(String kind, String spec, String status, String why) {
         create(kind, spec, MAIN, status);
@@ -42,16 +42,16 @@ class IdleReadingTest {
     void a_job_that_has_done_its_work_is_told_from_one_that_failed() {
         create("Job", "suspend: false", MAIN, "{conditions: [{type: Complete, status: 'True'}]}");
 
-        assertThat(read("Job", "main")).isEqualTo(new Workload.Done("Job db has ended: Complete", true));
+        assertThat(read("Job", "main")).isEqualTo(new Workload.Done("Job db has completed", true));
         client.batch().v1().jobs().inNamespace("shop").withName("db").delete();
         assertThat(read("Job", "main")).isEqualTo(new Workload.None());
         create("Job", "suspend: true", MAIN, "{conditions: [{type: SuccessCriteriaMet, status: 'True'}, "
                 + "{type: Failed, status: 'True', message: too often}]}");
         assertThat(read("Job", "main")).isEqualTo(
-                new Workload.Failed("Job db has ended: Failed, too often; delete it, and create it again", false));
+                new Workload.Failed("Job db has failed: too often; delete and recreate it", false));
         client.batch().v1().jobs().inNamespace("shop").withName("db").edit(j -> j.edit().editMetadata()
                 .addNewOwnerReference().withKind("CronJob").endOwnerReference().endMetadata().build());
-        assertThat(read("Job", "main")).isEqualTo(new Workload.Failed("Job db has ended: Failed, too often", true));
+        assertThat(read("Job", "main")).isEqualTo(new Workload.Failed("Job db has failed: too often", true));
     }
 
     @Test
@@ -59,13 +59,13 @@ class IdleReadingTest {
         var reading = new IdleReading(new KubernetesApi(client, "quorate-system"));
         assertThat(reading.afterJob("shop", "orders-db", "main", "db", true)).isInstanceOf(Workload.Done.class);
         assertThat(reading.afterJob("shop", "orders-db", "main", "db", false))
-                .isEqualTo(new Workload.Failed("Job db is gone, and was not seen to succeed: create it again", false));
+                .isEqualTo(new Workload.Failed("Job db was deleted before Quorate saw it succeed; recreate it", false));
 
         client.resource("---\n{apiVersion: batch/v1, kind: CronJob, metadata: {namespace: shop, name: nightly},"
                 + " spec: {jobTemplate: {spec: {template: {metadata: {labels: " + MAIN + "}}}}}}").create();
 
         assertThat(reading.afterJob("shop", "orders-db", "main", "db", false))
-                .isEqualTo(new Workload.Done("CronJob nightly waits for its next run", false));
+                .isEqualTo(new Workload.Done("CronJob nightly is waiting for its next run", false));
     }
 
     @Test

@@ -119,13 +119,13 @@ class ObjectReadingTest {
     @CsvSource(delimiter = '|', textBlock = """
             spec: {}                                                            |
             status: {conditions: [{type: Ready, status: 'True'}]}               |
-            status: {conditions: [{type: Ready, status: 'False', reason: Slow}]} | says Ready=False Slow
-            status: {conditions: [{type: Ready, status: Unknown, reason: Lost}]} | says Ready=Unknown Lost
-            status: {conditions: [{type: Available, status: 'False', reason: No}]} | says Available=False No
-            status: {conditions: [{type: Reconciling, status: 'True', reason: Work}]} | says Reconciling=True Work
+            status: {conditions: [{type: Ready, status: 'False', reason: Slow}]} | has the condition Ready=False Slow
+            status: {conditions: [{type: Ready, status: Unknown, reason: Lost}]} | has the condition Ready=Unknown Lost
+            status: {conditions: [{type: Available, status: 'False', reason: No}]} | has the condition Available=False No
+            status: {conditions: [{type: Reconciling, status: 'True', reason: Work}]} | has the condition Reconciling=True Work
             status: {conditions: [{type: Stalled, status: 'False'}]}            |
             status: {conditions: [{type: Progressing, status: 'False'}]}        |
-            status: {observedGeneration: 0}                                     | has changed, and its controller has not seen that yet
+            status: {observedGeneration: 0}                                     | has a change that its controller has not observed yet
             status: {observedGeneration: 1}                                     |
             """)
     void what_most_kinds_have_in_common_says_whether_it_is_ready(String object, String problem) {

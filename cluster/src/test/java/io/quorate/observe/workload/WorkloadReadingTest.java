@@ -48,9 +48,9 @@ class WorkloadReadingTest {
 
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', textBlock = """
-            StatefulSet | {replicas: 2}                        | StatefulSet db: spec.replicas is 2; a group runs one instance, set 1
-            Deployment  | {replicas: 3, strategy: {type: Recreate}} | Deployment db: spec.replicas is 3; a group runs one instance, set 1
-            Deployment  | {strategy: {type: RollingUpdate}}    | Deployment db: spec.strategy starts the new pod beside the old one; set Recreate: kubectl -n shop patch deployment db -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
+            StatefulSet | {replicas: 2}                        | StatefulSet db: spec.replicas is 2, but a group runs only one instance; set it to 1
+            Deployment  | {replicas: 3, strategy: {type: Recreate}} | Deployment db: spec.replicas is 3, but a group runs only one instance; set it to 1
+            Deployment  | {strategy: {type: RollingUpdate}}    | Deployment db: spec.strategy starts the new pod while the old one is still running; set it to Recreate: kubectl -n shop patch deployment db -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
             Deployment  | {strategy: {rollingUpdate: {maxSurge: 1%}}} | Deployment db: spec.strategy starts the new pod
             Deployment  | {strategy: {rollingUpdate: {maxSurge: 1}}}  | Deployment db: spec.strategy starts the new pod
             Deployment  | {}                                   | Deployment db: spec.strategy starts the new pod
@@ -64,9 +64,9 @@ class WorkloadReadingTest {
 
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', textBlock = """
-            example.com/v1           | Job         | Job db (example.com/v1): a group's pods come from one StatefulSet, Deployment or Job
-            apps/v1                  | DaemonSet   | DaemonSet db: a group's pods come from one
-            apps.kruise.io/v1beta1   | StatefulSet | StatefulSet db (apps.kruise.io/v1beta1): a group's pods come from one
+            example.com/v1           | Job         | Job db (example.com/v1) is not a supported workload; use a StatefulSet, Deployment or Job
+            apps/v1                  | DaemonSet   | DaemonSet db is not a supported workload
+            apps.kruise.io/v1beta1   | StatefulSet | StatefulSet db (apps.kruise.io/v1beta1) is not a supported workload
             """)
     void other_controllers_are_told_so(String api, String kind, String told) {
         assertProblem(told, pod(api, kind, "db"));
@@ -83,7 +83,7 @@ class WorkloadReadingTest {
         job("wide", "{parallelism: 2}");
 
         assertThat(read(pod("batch/v1", "Job", "db")).workload()).isEqualTo(new Workload.Valid("Job", "db"));
-        assertProblem("Job wide: spec.parallelism is 2; a group runs one instance, set 1",
+        assertProblem("Job wide: spec.parallelism is 2, but a group runs only one instance; set it to 1",
                 pod("batch/v1", "Job", "wide"));
         assertThat(read(pod("batch/v1", "Job", "gone")).workload()).isEqualTo(new Workload.None());
     }
@@ -106,7 +106,7 @@ class WorkloadReadingTest {
         var pod = kind.equals("Deployment") ? replicaSetOf("db") : pod("StatefulSet", "db");
 
         assertProblem(kind + " db: spec.template.metadata.labels lacks quorate.io/group: orders-db, so its next pod"
-                + " would pass the gate unseen; put it there", pod);
+                + " would start without the scheduling gate; add the label", pod);
     }
 
     @Test
@@ -164,7 +164,7 @@ class WorkloadReadingTest {
     void a_bare_replica_set_is_none_either() {
         replicaSet("db-1", "");
 
-        assertProblem("ReplicaSet db-1: a group's pods come from one", pod("ReplicaSet", "db-1"));
+        assertProblem("ReplicaSet db-1 is not a supported workload", pod("ReplicaSet", "db-1"));
     }
 
     @Test
@@ -188,8 +188,8 @@ class WorkloadReadingTest {
 
         assertThat(read(WEB, web, cron)).returns(WEB.get(), WorkloadReading.Found::workload)
                 .satisfies(f -> assertThat(f.aside()).hasEntrySatisfying("cron-1", why -> assertThat(why)
-                        .startsWith("Job cron-1 is another workload than Deployment web, which the group runs: ")
-                        .endsWith("name both main and NAME in spec.resources")));
+                        .startsWith("Job cron-1 is not the group's workload, which is Deployment web; ")
+                        .endsWith("list both main and NAME in spec.resources")));
         assertThat(read(WEB, gated(web), cron).aside()).containsOnlyKeys("cron-1");
         // While the next pod of its own is still to come, too.
         assertThat(read(WEB, cron)).returns(WEB.get(), WorkloadReading.Found::workload)
@@ -239,8 +239,8 @@ class WorkloadReadingTest {
         job("cron-1", "{" + LABELLED + "}");
         var hook = gated(pod("batch/v1", "Job", "hook"));
 
-        assertProblem("several workloads carry the group's label (Job hook, Job cron-1): keep the label in one pod"
-                + " template, or, to run it on the same node, label that template", hook,
+        assertProblem("several workloads carry the group's label (Job hook, Job cron-1); keep the label in only one"
+                + " pod template, or, to run both on the same node, label the second template", hook,
                 gated(pod("batch/v1", "Job", "cron-1")));
         assertProblem("several workloads carry the group's label (Deployment web, StatefulSet db, Job hook)",
                 gated(replicaSetOf("web")), gated(pod("StatefulSet", "db")), hook);
@@ -257,7 +257,7 @@ class WorkloadReadingTest {
                 .withName(name).withUid(name).endMetadata().build())).toArray(Pod[]::new);
 
         assertThat(read(pods).aside()).hasSize(1).doesNotContainKey(kept)
-                .containsValue("StatefulSet db removes it once " + kept + " is ready");
+                .containsValue("StatefulSet db deletes this pod once " + kept + " is ready");
     }
 
     private static Pod gated(Pod pod) {

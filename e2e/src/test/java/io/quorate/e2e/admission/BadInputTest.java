@@ -234,7 +234,7 @@ class BadInputTest {
         scene.awaitEvent("OwnerMissing");
         assertThat(scene.events()).filteredOn(e -> e.getReason().equals("OwnerMissing")).singleElement()
                 .returns("Warning", Event::getType)
-                .returns("spec.nodes names nowhere: there is no such node", Event::getMessage);
+                .returns("spec.nodes lists nowhere, but the cluster has no such node", Event::getMessage);
     }
 
     private enum Workloads {
@@ -262,8 +262,9 @@ class BadInputTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', value = {"TWO_REPLICAS | StatefulSet db: spec.replicas is 2 | set 1",
-            "ROLLING | Deployment db: spec.strategy starts the new pod beside the old one | set Recreate",
-            "TWO_WORKLOADS | several workloads carry the group's label | keep the label in one pod template",
+            "ROLLING | Deployment db: spec.strategy starts the new pod while the old one is still running | set it to"
+                    + " Recreate",
+            "TWO_WORKLOADS | several workloads carry the group's label | keep the label in only one pod template",
             "SIDE_BY_SIDE | Job db: spec.parallelism is 2 | set 1"})
     void a_workload_of_the_wrong_shape_is_not_started(Workloads workload, String told, String remedy, Scene scene) {
         scene.create(GROUP, workload.manifest);
@@ -299,7 +300,8 @@ class BadInputTest {
 
         assertThat(scene.events()).filteredOn(e -> e.getReason().equals("GroupNotFound")).singleElement()
                 .satisfies(
-                        e -> assertThat(e.getMessage()).contains("there is no ResourceGroup db", "create the group"));
+                        e -> assertThat(e.getMessage()).contains("ResourceGroup db does not exist", "create the"
+                                + " group"));
         assertThat(scene.pod()).matches(Scene::gated);
         scene.create(GROUP);
         scene.awaitActive(1);

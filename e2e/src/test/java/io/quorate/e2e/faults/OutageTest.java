@@ -131,7 +131,7 @@ class OutageTest {
         try (var operator = process()) {
             scene.awaitActive(1);
             outage(plane::stopApiServer, () -> Awaitility.await("the lead is lost").atMost(Scene.PATIENCE)
-                    .until(() -> operator.said().contains("stands by")), plane::startApiServer);
+                    .until(() -> operator.said().contains("restarts as a standby")), plane::startApiServer);
 
             scene.node(1).crash();
             scene.awaitReason("Stalled", "FenceNeeded");

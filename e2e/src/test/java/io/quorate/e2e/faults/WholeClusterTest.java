@@ -52,7 +52,7 @@ class WholeClusterTest {
         scene.operator();
 
         assertThat(scene.awaitReason("Stalled", "InvalidWorkload")).contains("quorate-gate is missing",
-                "install the chart again");
+                "reinstall the chart");
         assertThat(scene.pod()).matches(Scene::gated);
 
         plane.helm("upgrade", "quorate", Path.of("../charts/quorate").toAbsolutePath().toString(), "--namespace",
@@ -74,7 +74,8 @@ class WholeClusterTest {
         scene.until("the group reports the unknown value", s -> stalledMessage("odd").contains("spec.run (Sometimes) is not known"));
 
         scene.kubectl("patch", "rg", "db", "--type=merge", "-p", "{\"spec\":{\"run\":\"Sometimes\"}}");
-        scene.until("the running group reports the unknown value", s -> stalledMessage("db").contains("what runs keeps running"));
+        scene.until("the running group reports the unknown value", s -> stalledMessage("db").contains("its running"
+                + " pods keep running"));
         scene.kubectl("patch", "rg", "db", "--type=merge", "-p", "{\"spec\":{\"run\":\"Always\"}}");
         scene.awaitActive(1);
         assertThat(scene.group().getStatus().epoch()).isEqualTo(1);

@@ -31,7 +31,8 @@ class FencingMethodTest {
     void a_method_says_what_it_lacks_and_the_group_does_not_count_on_it(Scene scene) {
         scene.create(JOB, FencingSteps.JOB_TEMPLATE.replace("[jobs], verbs: [get, create, delete]", "[jobs], verbs: [get]"));
         scene.active(STATEFUL_SET);
-        assertThat(ready(scene, "False")).contains("Forbidden", "cannot create resource \"jobs\"", "allow it");
+        assertThat(ready(scene, "False")).contains("Forbidden", "cannot create resource \"jobs\"", "to allow the"
+                + " request");
         scene.until("the group does not count on it", s -> s.condition("ReadyToFailOver").orElseThrow().getMessage()
                 .contains("its FencingMethod is not Ready"));
 
@@ -59,7 +60,8 @@ class FencingMethodTest {
                 "correct the template");
 
         scene.create(method.formatted("fence.nobody.io/v1", "NobodysTemplate"));
-        scene.until("there is no such kind", s -> ready(s, "False").contains("there is no NobodysTemplate"));
+        scene.until("there is no such kind", s -> ready(s, "False").matches("(?s).*NobodysTemplate \\S+ does not"
+                + " exist.*"));
     }
 
     @Test
@@ -121,7 +123,8 @@ class FencingMethodTest {
                 """);
         var fence = BY_HAND.formatted("by-hand", "b", "p");
 
-        refused(scene, fence, "requires the verb fence on nodefences.quorate.io, which the ClusterRole quorate-attester grants");
+        refused(scene, fence,
+                "requires the verb fence on nodefences.quorate.io, which the ClusterRole quorate-attester grants");
         refused(scene, fence.replace("reason: ByHand", "attestation: {by: $0-user, statement: pulled the plug}"),
                 "requires the verb attest on nodefences.quorate.io, which the ClusterRole quorate-attester grants");
     }

@@ -29,7 +29,7 @@ class RemediationTest {
         RemediationSteps.awaitRemediation(scene);
         scene.until("it says that nobody looks after it",
                 s -> FencingSteps.fence(s).flatMap(Fences::condition).orElseThrow()
-                        .getMessage().contains("has no conditions yet: does the operator of its kind run?"));
+                        .getMessage().contains("has no conditions yet; check that its remediation operator is running"));
         RemediationSteps.succeed(scene);
         scene.awaitActive(2);
 

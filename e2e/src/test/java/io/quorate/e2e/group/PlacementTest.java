@@ -39,7 +39,8 @@ class PlacementTest {
 
         scene.awaitActive(2);
 
-        assertThat(owner(scene, 1).message()).isEqualTo("lacks the label disk=ssd, which nodeSelector asks for");
+        assertThat(owner(scene, 1).message()).isEqualTo("the node lacks the label disk=ssd, which the pod's"
+                + " nodeSelector requires");
     }
 
     @Test
@@ -73,7 +74,7 @@ class PlacementTest {
         scene.awaitActive(2);
 
         assertThat(owner(scene, 1).message())
-                .isEqualTo("volume " + scene.node(2).name() + "-disk cannot be reached from there");
+                .isEqualTo("volume " + scene.node(2).name() + "-disk is not accessible from the node");
         scene.kubectl("delete", "pv", "$2-disk", "--wait=false");
     }
 

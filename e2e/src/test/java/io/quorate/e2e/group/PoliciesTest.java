@@ -136,7 +136,7 @@ class PoliciesTest {
         scene.node(3).crash();
         scene.awaitReason("Active", "Suspended");
         assertThat(scene.condition("Quorate").orElseThrow().getMessage())
-                .contains("2 of 3 owners online: not enough for spec.quorum.expression", scene.node(3).name());
+                .contains("2 of 3 owners online: spec.quorum.expression is not satisfied", scene.node(3).name());
         scene.node(3).boot();
         scene.awaitActive(1);
         assertThat(scene.condition("ReadyToFailOver").orElseThrow().getReason()).isEqualTo("NoMargin");
@@ -147,7 +147,7 @@ class PoliciesTest {
         scene.create(GROUP + "  quorum: {rule: SufficientResources, expression: onlin.size() > 1}\n", STATEFUL_SET);
         scene.operator();
         assertThat(scene.awaitReason("Stalled", "InvalidExpression")).contains("spec.quorum.expression",
-                "undeclared reference to 'onlin'", "at character 1", "correct it");
+                "undeclared reference to 'onlin'", "at character 1", "correct the expression");
         assertThat(scene.pod()).matches(Scene::gated);
         expression(scene, "online.size() > 1");
         scene.awaitActive(1);

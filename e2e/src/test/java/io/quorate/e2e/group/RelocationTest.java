@@ -101,7 +101,7 @@ class RelocationTest {
     void a_request_for_a_group_that_does_not_exist_waits_for_it(Scene scene) {
         scene.operator();
         ask(scene, "early", "to: $3", 3600);
-        assertThat(awaitState(scene, "early", "Waiting").getMessage()).contains("there is no ResourceGroup db");
+        assertThat(awaitState(scene, "early", "Waiting").getMessage()).contains("ResourceGroup db does not exist");
 
         scene.create(GROUP, STATEFUL_SET);
 

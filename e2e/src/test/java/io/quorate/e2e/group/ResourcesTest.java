@@ -186,7 +186,8 @@ class ResourcesTest {
         scene.until("it runs", s -> KwokNode.runs(of(s, "schema").orElseThrow()));
         scene.kubectl("patch", "job", "db", "-p", "spec: {activeDeadlineSeconds: 1}");
         scene.until("it is gone",
-                s -> s.condition("Stalled").orElseThrow().getMessage().contains("was not seen to succeed"));
+                s -> s.condition("Stalled").orElseThrow().getMessage().contains("was deleted before Quorate saw it"
+                        + " succeed"));
         scene.create(DATABASE);
         scene.until("the database is there", s -> Scene.gated(s.pod()));
         scene.awaitRenewals(3);

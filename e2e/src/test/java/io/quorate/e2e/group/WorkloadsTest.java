@@ -61,7 +61,7 @@ class WorkloadsTest {
         scene.until("nothing of it is left", s -> s.pods().isEmpty());
         scene.until("nothing of it is in doubt",
                 s -> s.condition("Exclusive").orElseThrow().getStatus().equals("True"));
-        assertThat(scene.awaitReason("Active", "NothingToRun")).startsWith("Job db has ended: Complete");
+        assertThat(scene.awaitReason("Active", "NothingToRun")).startsWith("Job db has completed");
         assertThat(scene.group().getStatus().epoch()).isEqualTo(2);
     }
 
@@ -72,7 +72,7 @@ class WorkloadsTest {
         scene.kubectl("scale", "statefulset", "db", "--replicas=0");
 
         assertThat(scene.awaitReason("Active", "NothingToRun"))
-                .isEqualTo("StatefulSet db: spec.replicas is 0; set 1 to run it");
+                .isEqualTo("StatefulSet db: spec.replicas is 0; set it to 1 to run the workload");
         scene.kubectl("delete", "statefulset", "db");
         scene.awaitReason("Active", "NoWorkload");
         scene.create(Scene.STATEFUL_SET);
@@ -85,7 +85,7 @@ class WorkloadsTest {
         scene.create(CRON);
         scene.kubectl("create", "job", "--from=cronjob/cron", "first");
         scene.until("it is told how it would run", s -> s.condition("Active").orElseThrow().getMessage()
-                .contains("Job first is another workload than Deployment db"));
+                .contains("Job first is not the group's workload, which is Deployment db"));
 
         scene.kubectl("cordon", "$1");
         scene.kubectl("delete", "pod", "-l", "app=db");
@@ -112,7 +112,7 @@ class WorkloadsTest {
         scene.awaitActive(1);
 
         assertThat(scene.condition("Active").orElseThrow().getMessage())
-                .contains("Job hook is another workload than Deployment db");
+                .contains("Job hook is not the group's workload, which is Deployment db");
         assertThat(scene.pods()).filteredOn(Scene::ofJob).singleElement().matches(Scene::gated);
     }
 
@@ -211,7 +211,7 @@ class WorkloadsTest {
         var old = scene.pod().getMetadata().getName();
         patch(scene, "{\"spec\":{\"template\":{\"metadata\":{\"labels\":{\"quorate.io/group\":\"db\"}},"
                 + "\"spec\":{\"nodeSelector\":null}}}}");
-        assertThat(scene.awaitReason("Stalled", "InvalidWorkload")).contains("set Recreate");
+        assertThat(scene.awaitReason("Stalled", "InvalidWorkload")).contains("set it to Recreate");
 
         patch(scene, "{\"spec\":{\"strategy\":{\"type\":\"Recreate\",\"rollingUpdate\":null}}}");
         scene.until("the old pod is deleted", s -> pod(s, old).getMetadata().getDeletionTimestamp() != null);

@@ -56,7 +56,8 @@ class ApplyCrdsTest {
         patchCrd(plane, "{\"op\":\"add\",\"path\":\"" + FIELD + "later\",\"value\":{\"type\":\"string\"}}");
         var newer = plane.kubectl("get", "crd", GROUPS, "-o", "yaml");
 
-        assertThat(HelmHook.applyCrds(plane)).contains(GROUPS + ": stays, it is newer and has v1alpha1 spec.later");
+        assertThat(HelmHook.applyCrds(plane)).contains(GROUPS + ": unchanged, because the cluster's CRD is newer and"
+                + " has v1alpha1 spec.later");
 
         assertThat(plane.kubectl("get", "crd", GROUPS, "-o", "yaml")).isEqualTo(newer);
     }

@@ -46,8 +46,8 @@ class PackageTest {
             scene.awaitActive(1);
 
             assertThat(Command.run(imageCommand(scene, "check-install", "--operator-namespace=" + scene.namespace(),
-                    "--namespaces=" + scene.namespace()), Map.of())).contains(" leads\n",
-                            "new pods of groups in namespace " + scene.namespace() + " are put behind the gate");
+                    "--namespaces=" + scene.namespace()), Map.of())).contains(" is the leader\n",
+                            "New pods of groups in namespace " + scene.namespace() + " get the scheduling gate");
             assertThat(log).content().doesNotContainIgnoringCase("[warning]", "[error]", "WARNING:");
         } finally {
             operator.stop(Duration.ofSeconds(5));

@@ -113,13 +113,13 @@ class HealthTest {
                 new State("being stopped", stopped + RUNNING_RECORD + "pods: {db-0: 'on n1, held, epoch 1, deleted'}",
                         "InProgress", "Progressing", "is being stopped"),
                 new State("stopped on request", stopped, "Current", "Healthy", "spec.run is Stopped"),
-                new State("completed", group + "workload: 'done: Job db has ended: Complete'", "Current",
-                        "Healthy", "Job db has ended: Complete"),
+                new State("completed", group + "workload: 'done: Job db has completed'", "Current",
+                        "Healthy", "Job db has completed"),
                 new State("active with a completed resource", """
                         group: {nodes: [n1, n2, n3], resources: [main, cron after main]}
                         record: {epoch: 1, claim: held n1, instances: [db-0 on n1]}
                         pods: {db-0: 'on n1, held, epoch 1, ready'}
-                        workloads: {cron: 'done: Job cron-1 has ended: Complete'}
+                        workloads: {cron: 'done: Job cron-1 has completed'}
                         """, "Current", "Healthy", "active on n1"),
                 new State("scaled to zero", group + "workload: 'idle: Deployment db: spec.replicas is 0'",
                         "Current", "Healthy", "spec.replicas is 0"),

@@ -47,7 +47,7 @@ class KubectlPluginTest {
                 .satisfies(e -> {
                     assertThat(e.exitCode()).isEqualTo(1);
                     assertThat(e.stderr().strip())
-                            .isEqualTo("nothing is in doubt on node elsewhere: there is nothing to confirm");
+                            .isEqualTo("No instance is in doubt on node elsewhere, so there is nothing to confirm");
                 });
     }
 
@@ -64,7 +64,7 @@ class KubectlPluginTest {
     void quorate_is_not_to_be_uninstalled_while_a_group_or_its_pod_is_left(Scene scene) {
         var admin = scene.plane().adminKubeconfig().toString();
         var here = "--namespaces=" + scene.namespace();
-        assertThat(quorate(CHECKOUT, admin, "check-uninstall", here)).contains("nothing is left");
+        assertThat(quorate(CHECKOUT, admin, "check-uninstall", here)).contains("Quorate can be uninstalled");
         scene.active(Scene.STATEFUL_SET);
 
         assertThatExceptionOfType(CommandFailed.class)
@@ -73,7 +73,7 @@ class KubectlPluginTest {
                         "needed by resource groups " + scene.namespace() + "/db:", "delete the group"));
 
         scene.kubectl("delete", "rg", "db");
-        assertThat(quorate(CHECKOUT, admin, "check-uninstall", here)).contains("nothing is left");
+        assertThat(quorate(CHECKOUT, admin, "check-uninstall", here)).contains("Quorate can be uninstalled");
     }
 
     /** Its kubelet asks the agent again when the pod ends. */
@@ -88,7 +88,7 @@ class KubectlPluginTest {
                 .isThrownBy(() -> quorate(CHECKOUT, scene.plane().adminKubeconfig().toString(), "check-uninstall",
                         "--namespaces=" + scene.namespace()))
                 .satisfies(e -> assertThat(e.stderr()).hasLineCount(1).contains(
-                        "needed by pods " + scene.namespace() + "/old:", "Restart their workloads"));
+                        "needed by pods " + scene.namespace() + "/old:", "restart their workloads"));
     }
 
     @Test
@@ -96,8 +96,10 @@ class KubectlPluginTest {
         assertThatExceptionOfType(CommandFailed.class)
                 .isThrownBy(() -> quorate(CHECKOUT, scene.plane().adminKubeconfig().toString(), "check-install",
                         "--operator-namespace", scene.namespace()))
-                .satisfies(e -> assertThat(e.stderr()).hasLineCount(1).startsWith("no operator leads in namespace "
-                        + scene.namespace() + ": there is no Lease quorate; kubectl get pods -n "));
+                .satisfies(e -> assertThat(e.stderr()).hasLineCount(1).startsWith("No operator is the leader in"
+                        + " namespace "
+                        + scene.namespace() + ": the Lease quorate does not exist; check that the operator is running"
+                        + " with kubectl get pods -n "));
     }
 
     @Test
@@ -109,7 +111,7 @@ class KubectlPluginTest {
 
         assertThatExceptionOfType(CommandFailed.class)
                 .isThrownBy(() -> quorate(CHECKOUT, kubeconfig.toString(), "confirm-stopped", "elsewhere"))
-                .satisfies(e -> assertThat(e.stderr()).hasLineCount(1).startsWith("the API server does not answer ("));
+                .satisfies(e -> assertThat(e.stderr()).hasLineCount(1).startsWith("Cannot reach the API server ("));
     }
 
     @Test
@@ -121,7 +123,7 @@ class KubectlPluginTest {
 
         assertThatExceptionOfType(CommandFailed.class).isThrownBy(() -> quorate(dir, "", "--help"))
                 .satisfies(e -> assertThat(e.stderr()).hasLineCount(1).startsWith(
-                        "kubectl quorate: it is not built: run mvn -DskipTests -pl cli -am package in " + dir));
+                        "kubectl quorate: the plugin is not built; run mvn -DskipTests -pl cli -am package in " + dir));
     }
 
     private static String quorate(Path checkout, String kubeconfig, String... arguments) {
