@@ -249,6 +249,12 @@
         <version>${cel.version}</version>
       </dependency>
       <dependency>
+        <!-- JOSDK's micrometer-support would select an older version. -->
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-core</artifactId>
+        <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>

@@ -83,7 +83,6 @@ class ProbesTest {
                 t -> t.contains("operator_sdk_reconciliations_success_total{")
                         && t.contains("operator_sdk_reconciliations_failed_total{"));
         var series = text.lines().filter(line -> line.startsWith("operator_sdk_")).toList();
-        System.out.println(String.join("\n", series));
         assertThat(series)
                 .anyMatch(s -> s.matches("operator_sdk_reconciliations_started_total\\{.*kind=\"Relocation\".*"))
                 .anyMatch(s -> s.matches("operator_sdk_reconciliations_failed_total\\{.*kind=\"ResourceGroup\".*"))

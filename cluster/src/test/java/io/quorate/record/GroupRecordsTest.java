@@ -203,7 +203,7 @@ class GroupRecordsTest {
             claim      |                     | {}                      | missing or of the wrong type
             claim      | "epoch":7           | "epoch":8               | epoch 8 contradicts data.epoch 7
             claim      | "epoch":7           | "epoch":6               | epoch 6 contradicts data.epoch 7
-            claim      | "epoch":7           | "epoch":-7              | epoch -7 is out of range
+            claim      | "epoch":7           | "epoch":-7              | epoch -7 is outside the range
             claim      | "epoch":7           | "epoch":"7"             | epoch: missing or of the wrong type
             claim      | "epoch":7           | "epoch":7.5             | epoch: missing or of the wrong type
             claim      | "epoch":7           | "epoch":null            | epoch: missing or of the wrong type
@@ -219,8 +219,8 @@ class GroupRecordsTest {
             claim      | "machine":{         | "machine":null,"m":{    | m: unknown field
             claim      | "bootID":"boot-1"   | "bootID":null           | machine.bootID is missing
             claim      | 2026-11-23T12       | 2026-11-23 12           | time '2026-11-23 12:00:00.123Z' is not a timestamp
-            claim      | 2026-11-23          | +999999999-11-23        | is out of range
-            claim      | 2026-11-23          | 1926-11-23              | is out of range
+            claim      | 2026-11-23          | +999999999-11-23        | is outside the years
+            claim      | 2026-11-23          | 1926-11-23              | is outside the years
             claim      | "NodeSilent"        | null                    | reason is missing
             instances  |                     | null                    | instances is missing
             instances  |                     | [null]                  | an entry of instances is missing
@@ -231,7 +231,7 @@ class GroupRecordsTest {
             instances  | "podUID":"u1"       | "podUID":"u2"           | pod u2 is listed twice
             instances  | "podUID":"u1"       | "podUID":1              | [0].podUID: missing or of the wrong type
             instances  | "epoch":6           | "epoch":8               | pod u1 of epoch 8 is ahead of data.epoch 7
-            instances  | "epoch":6           | "epoch":-6              | epoch -6 is out of range
+            instances  | "epoch":6           | "epoch":-6              | epoch -6 is outside the range
             instances  | "state":"Stopped"   | "state":"Gone"          | state 'Gone' is not one of Admitted, Stopping, Stopped
             instances  | "state":"Stopping"  | "state":"Stopped"       | pod u2: state Stopped does not fit
             instances  | "state":"Stopped"   | "state":"Admitted"      | pod u1: state Admitted does not fit

@@ -89,9 +89,9 @@ class NodeRecordsTest {
             allocations | "uid-db"           | "uid-web"             | a groupUID is listed twice
             allocations | "uid-db"           | null                  | groupUID is missing
             allocations | "shop/db"          | ""                    | group is empty
-            allocations | "epoch":7          | "epoch":-1            | epoch -1 is out of range
+            allocations | "epoch":7          | "epoch":-1            | epoch -1 is outside the range
             allocations | "epoch":7          | "epoch":1e3           | epoch: missing or of the wrong type
-            allocations | "epoch":7          | "epoch":9223372036854775807 | is out of range
+            allocations | "epoch":7          | "epoch":9223372036854775807 | is outside the range
             allocations | "cpu":"0.5"        | "cpu":null            | requests.cpu is missing
             allocations | "cpu":"0.5"        | "cpu":0.5             | missing or of the wrong type
             allocations | "cpu":"0.5"        | "cpu":"-2"            | requests.cpu '-2' is not a number
