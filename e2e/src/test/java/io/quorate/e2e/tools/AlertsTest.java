@@ -68,10 +68,10 @@ class AlertsTest {
                     + s.namespace() + "/db"));
             assertThat(Metrics.scrape(port).labels().entrySet()).filteredOn(e -> e.getKey().startsWith("quorate_"))
                     .hasSizeGreaterThan(5).isSubsetOf(Metrics.known().labels().entrySet());
-            assertThat(Metrics.toldOn(port).labels()).containsKeys("quorate_build_info",
+            assertThat(Metrics.scrape(port).labels()).containsKeys("quorate_build_info",
                     "operator_sdk_reconciliations_started_total", "operator_sdk_reconciliations_success_total",
                     "operator_sdk_controllers_execution_reconcile_seconds_bucket");
-            assertThat(Metrics.toldOn(port).labels().entrySet()).filteredOn(e -> e.getKey().startsWith("operator_sdk_"))
+            assertThat(Metrics.scrape(port).labels().entrySet()).filteredOn(e -> e.getKey().startsWith("operator_sdk_"))
                     .isSubsetOf(Metrics.known().labels().entrySet());
         }
     }
