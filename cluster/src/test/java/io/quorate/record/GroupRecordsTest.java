@@ -233,11 +233,11 @@ class GroupRecordsTest {
             instances  | "epoch":6           | "epoch":8               | pod u1 of epoch 8 is ahead of data.epoch 7
             instances  | "epoch":6           | "epoch":-6              | epoch -6 is outside the range
             instances  | "state":"Stopped"   | "state":"Gone"          | state 'Gone' is not one of Admitted, Stopping, Stopped
-            instances  | "state":"Stopping"  | "state":"Stopped"       | pod u2: state Stopped does not fit
-            instances  | "state":"Stopped"   | "state":"Admitted"      | pod u1: state Admitted does not fit
-            instances  | "state":"Stopped"   | "state":"Stopping"      | pod u1: state Stopping does not fit
-            instances  | "state":"Admitted"  | "state":"Stopped"       | pod u4: state Stopped does not fit
-            instances  | "bootIDAtDelete":"boot-1", |                  | pod u1: state Stopped does not fit
+            instances  | "state":"Stopping"  | "state":"Stopped"       | pod u2: state Stopped does not match
+            instances  | "state":"Stopped"   | "state":"Admitted"      | pod u1: state Admitted does not match
+            instances  | "state":"Stopped"   | "state":"Stopping"      | pod u1: state Stopping does not match
+            instances  | "state":"Admitted"  | "state":"Stopped"       | pod u4: state Stopped does not match
+            instances  | "bootIDAtDelete":"boot-1", |                  | pod u1: state Stopped does not match
             instances  | "type":"OutOfService" | "type":"Hope"         | evidence.type 'Hope' is not one of StopProof, NeverBound
             instances  | "type":"OutOfService" | "type":null           | evidence.type is missing
             instances  | "ref":"w1/boot-1",  |                         | evidence.ref is missing

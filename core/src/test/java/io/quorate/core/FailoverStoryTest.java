@@ -29,8 +29,8 @@ class FailoverStoryTest {
 
     private static final Path STORY = Path.of("../docs/failover.txt");
     private static final String BEGINNING = """
-            One failover, from the first write to the last: what Quorate sees, what it writes, and why.
-            FailoverStoryTest plays it, and compares it with this text.
+            One failover, from the first write to the last: what Quorate observes, what it writes, and why.
+            FailoverStoryTest runs this failover and compares the result with this file.
 
             The group shop/db lists the nodes n1, n2 and n3. Its pod p1 runs on n1, under epoch 2. Then n1 dies.
             """;
@@ -50,10 +50,10 @@ class FailoverStoryTest {
         var told = "";
         for (var state = state();; state = state()) {
             var plan = Planner.plan(state);
-            seen = tellNews("seen", seen, seen(state));
+            seen = tellNews("observed", seen, seen(state));
             plan.steps().forEach(this::take);
             if (plan.steps().isEmpty()) {
-                told = tellNews("told", told, told(plan.report()));
+                told = tellNews("status", told, told(plan.report()));
             }
             world.others();
             if (plan.steps().isEmpty() && state().equals(state)) {
@@ -100,18 +100,19 @@ class FailoverStoryTest {
         return switch (step) {
             case Step.WriteRecord(var next, var _, var _) -> "group record: " + group(next);
             case Step.WriteNodeRecord(var next, var _) -> "record of " + next.node() + ": " + node(next);
-            case Step.HoldPod(var pod, var _) -> pod.name() + ": a finalizer holds it";
-            case Step.OpenGate(var pod, var node, var _, var _) -> pod.name() + ": the gate opens, for " + node;
+            case Step.HoldPod(var pod, var _) -> pod.name() + ": finalizer added";
+            case Step.OpenGate(var pod, var node, var _, var _) ->
+                pod.name() + ": scheduling gate removed, for " + node;
             case Step.StampPod(var pod, var epoch, var _) -> pod.name() + ": runs under epoch " + epoch;
             case Step.DeletePod(var pod, var _) -> pod.name() + ": deleted";
             case Step.ForceDeletePod(var pod, var _) -> pod.name() + ": deleted with grace period 0";
-            case Step.LetPodGo(var pod, var _) -> pod.name() + ": the finalizer goes";
+            case Step.LetPodGo(var pod, var _) -> pod.name() + ": finalizer removed";
             case Step.FailPod(var pod, var _) -> pod.name() + ": has failed";
             case Step.WakeWorkload(var workload, var _) -> workload.name() + ": tries again";
             case Step.AskFence(var node, var _, var _, var _, var _) -> "a NodeFence for " + node;
             case Step.ShowEpoch(var epoch, var _) -> "status of the group: epoch " + epoch;
             case Step.AskSeal(var licence, var _) -> "agents: epoch " + licence.epoch() + " is to be sealed";
-            case Step.LetRecordGo(var _) -> "group record: the finalizer goes";
+            case Step.LetRecordGo(var _) -> "group record: finalizer removed";
         };
     }
 
@@ -123,12 +124,12 @@ class FailoverStoryTest {
 
     private static String node(NodeRecord record) {
         return lower(record.recovery()) + (record.fencedBoot().isEmpty() ? "" : ", fenced in " + record.fencedBoot())
-                + record.allocations().stream().map(a -> ", room for epoch " + a.epoch())
+                + record.allocations().stream().map(a -> ", capacity for epoch " + a.epoch())
                         .collect(Collectors.joining());
     }
 
     private static String seen(GroupState state) {
-        var nodes = state.nodes().values().stream().map(n -> n.name() + " " + n.standing(state.grace()).words());
+        var nodes = state.nodes().values().stream().map(n -> n.name() + " (" + n.standing(state.grace()).words() + ")");
         var pods = state.pods().stream().map(p -> p.name() + (p.gate()
                 ? " waits at the gate"
                 : " on "

@@ -1,16 +1,16 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 3"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: "FALSE Contradiction — db-x on n208 never passed the gate and may run where the group may not; delete: kubectl -n shop delete pod NAME"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: TRUE InstancesReady — db-0 is ready on n202
-  Exclusive: "FALSE NotGated — db-x on n208 never passed the gate and may run; it is adopted where it runs once it is alone on an online owner, else delete it"
+  Ready: FALSE Contradiction — db-x on n208 never passed the scheduling gate and may be running where the group is not allowed to run. Delete each such pod with `kubectl -n shop delete pod NAME`.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: "FALSE NotGated — db-x on n208 never passed the scheduling gate and may be running. The group adopts such a pod in place once it is the only instance and runs on an online owner. Otherwise, delete the pod."
   Suspended: FALSE Quorate
-  Stalled: "TRUE Contradiction — db-x on n208 never passed the gate and may run where the group may not; delete: kubectl -n shop delete pod NAME"
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  Stalled: TRUE Contradiction — db-x on n208 never passed the scheduling gate and may be running where the group is not allowed to run. Delete each such pod with `kubectl -n shop delete pod NAME`.
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
@@ -18,5 +18,5 @@ votes:
 in doubt:
   - "db-x on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: NotGated — nothing is started beside db-x on n208, which never passed the gate"
+  - "Start: NotGated — Nothing is started alongside db-x on n208, which never passed the scheduling gate."
 look again: 15s

@@ -1,13 +1,13 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 Stopping"
 conditions:
-  Ready: "FALSE NotGated — nothing is started beside db-0 on n202, which never passed the gate"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE NotGated — nothing is started beside db-0 on n202, which never passed the gate"
-  Exclusive: "FALSE NotGated — db-0 on n202 never passed the gate; it is deleted, and its stop is not proven yet"
+  Ready: "FALSE NotGated — Nothing is started alongside db-0 on n202, which never passed the scheduling gate."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE NotGated — Nothing is started alongside db-0 on n202, which never passed the scheduling gate."
+  Exclusive: "FALSE NotGated — db-0 on n202 never passed the scheduling gate. The deletion has begun, but the stop is not proven yet."
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -18,6 +18,6 @@ votes:
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: NotGated — nothing is started beside db-0 on n202, which never passed the gate"
-  - "Start of main: Waiting — the next pod waits until db-0 on n202 is proven stopped"
+  - "Start: NotGated — Nothing is started alongside db-0 on n202, which never passed the scheduling gate."
+  - "Start of main: Waiting — The next pod waits for proof that db-0 on n202 stopped."
 look again: 15s

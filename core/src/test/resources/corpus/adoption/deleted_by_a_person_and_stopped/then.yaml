@@ -1,19 +1,19 @@
 steps:
-  - write group record: "Evidence: db-0 on n299 has stopped (StopProof)"
+  - write group record: "Evidence: db-0 on n299 is proven stopped (evidence: StopProof)."
     epoch: 0
     owners: "n202, n208, n214"
     claim: none
     instances:
       - "db-0 on n299, found, stopped by StopProof"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 Stopping"
 conditions:
-  Ready: "FALSE NotGated — nothing is started beside db-0 on n299, which never passed the gate"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE NotGated — nothing is started beside db-0 on n299, which never passed the gate"
-  Exclusive: "FALSE NotGated — db-0 on n299 never passed the gate; it is deleted, and its stop is not proven yet"
+  Ready: "FALSE NotGated — Nothing is started alongside db-0 on n299, which never passed the scheduling gate."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE NotGated — Nothing is started alongside db-0 on n299, which never passed the scheduling gate."
+  Exclusive: "FALSE NotGated — db-0 on n299 never passed the scheduling gate. The deletion has begun, but the stop is not proven yet."
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -24,5 +24,5 @@ votes:
 in doubt:
   - "db-0 on n299, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: NotGated — nothing is started beside db-0 on n299, which never passed the gate"
+  - "Start: NotGated — Nothing is started alongside db-0 on n299, which never passed the scheduling gate."
 look again: 15s

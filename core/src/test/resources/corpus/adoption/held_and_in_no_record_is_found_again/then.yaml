@@ -1,18 +1,18 @@
 steps:
-  - write group record: "Found: db-0 runs, and never passed the gate"
+  - write group record: "Found: db-0 may be running but never passed the scheduling gate."
     epoch: 0
     owners: "n202, n208, n214"
     claim: none
     instances:
       - "db-0 on n208, found, admitted"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources: []
 conditions:
-  Ready: "FALSE NotGated — nothing is started beside db-0 on n208, which never passed the gate"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE NotGated — nothing is started beside db-0 on n208, which never passed the gate"
-  Exclusive: "FALSE NotGated — db-0 on n208 never passed the gate and may run; it is adopted where it runs once it is alone on an online owner, else delete it"
+  Ready: "FALSE NotGated — Nothing is started alongside db-0 on n208, which never passed the scheduling gate."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE NotGated — Nothing is started alongside db-0 on n208, which never passed the scheduling gate."
+  Exclusive: "FALSE NotGated — db-0 on n208 never passed the scheduling gate and may be running. The group adopts such a pod in place once it is the only instance and runs on an online owner. Otherwise, delete the pod."
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -21,5 +21,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: NotGated — nothing is started beside db-0 on n208, which never passed the gate"
+  - "Start: NotGated — Nothing is started alongside db-0 on n208, which never passed the scheduling gate."
 look again: 15s

@@ -1,25 +1,25 @@
 steps:
-  - write group record: "Found: db-0 runs, and never passed the gate"
+  - write group record: "Found: db-0 may be running but never passed the scheduling gate."
     epoch: 0
     owners: "n202, n208, n214"
     claim: none
     instances:
       - "db-0 on n208, found, admitted"
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n208 (Lease silent)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n208 (no heartbeats)."
 active: "nowhere, epoch 0"
 resources: []
 conditions:
-  Ready: "FALSE NotGated — nothing is started beside db-0 on n208, which never passed the gate"
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n208 (Lease silent)"
-  Active: "FALSE NotGated — nothing is started beside db-0 on n208, which never passed the gate"
-  Exclusive: "FALSE NotGated — db-0 on n208 never passed the gate and may run; it is adopted where it runs once it is alone on an online owner, else delete it"
+  Ready: "FALSE NotGated — Nothing is started alongside db-0 on n208, which never passed the scheduling gate."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n208 (no heartbeats)."
+  Active: "FALSE NotGated — Nothing is started alongside db-0 on n208, which never passed the scheduling gate."
+  Exclusive: "FALSE NotGated — db-0 on n208 never passed the scheduling gate and may be running. The group adopts such a pod in place once it is the only instance and runs on an online owner. Otherwise, delete the pod."
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
   n202: "counted, READY Eligible"
-  n208: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n208: "missing, IMPOSSIBLE NodeSilent — Node n208 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n214: "counted, READY Eligible"
 not done:
-  - "Start: NotGated — nothing is started beside db-0 on n208, which never passed the gate"
+  - "Start: NotGated — Nothing is started alongside db-0 on n208, which never passed the scheduling gate."
 look again: 15s

@@ -1,26 +1,26 @@
 steps:
-  - write group record: "Found: db-0 runs, and never passed the gate"
+  - write group record: "Found: db-0 may be running but never passed the scheduling gate."
     epoch: 0
     owners: "n202, n208, n214"
     claim: none
     instances:
       - "db-0 on n208, found, admitted"
-verdict: "NO — 1 of 3 owners online, 2 needed; missing: n202 (Lease silent), n214 (Lease silent)"
+verdict: "NO — The group has 1 of 3 owners online and needs 2. Missing: n202 (no heartbeats), n214 (no heartbeats)."
 active: "nowhere, epoch 0"
 resources: []
 conditions:
-  Ready: "FALSE VotesMissing — 1 of 3 owners online, 2 needed; missing: n202 (Lease silent), n214 (Lease silent)"
-  Quorate: "FALSE VotesMissing — 1 of 3 owners online, 2 needed; missing: n202 (Lease silent), n214 (Lease silent)"
-  Active: "FALSE Suspended — no quorum: 1 of 3 owners online, 2 needed; missing: n202 (Lease silent), n214 (Lease silent)"
-  Exclusive: "FALSE NotGated — db-0 on n208 never passed the gate and may run; it is adopted where it runs once it is alone on an online owner, else delete it"
-  Suspended: FALSE StopNotProven — db-0 on n208 may be running; the stop is not proven yet
+  Ready: "FALSE VotesMissing — The group has 1 of 3 owners online and needs 2. Missing: n202 (no heartbeats), n214 (no heartbeats)."
+  Quorate: "FALSE VotesMissing — The group has 1 of 3 owners online and needs 2. Missing: n202 (no heartbeats), n214 (no heartbeats)."
+  Active: "FALSE Suspended — Quorum is lost. The group has 1 of 3 owners online and needs 2. Missing: n202 (no heartbeats), n214 (no heartbeats)."
+  Exclusive: "FALSE NotGated — db-0 on n208 never passed the scheduling gate and may be running. The group adopts such a pod in place once it is the only instance and runs on an online owner. Otherwise, delete the pod."
+  Suspended: "FALSE StopNotProven — db-0 on n208 may still be running. Quorum is lost, but the stop is not proven yet."
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n208: "counted, READY Eligible"
-  n214: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n214: "missing, IMPOSSIBLE NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 not done:
-  - "Start: Waiting — waits for quorum: 1 of 3 owners online, 2 needed; missing: n202 (Lease silent), n214 (Lease silent)"
-  - "Start on n202: NodeSilent — Lease silent; boot id boot-1"
+  - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n202 (no heartbeats), n214 (no heartbeats)."
+  - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 look again: 15s

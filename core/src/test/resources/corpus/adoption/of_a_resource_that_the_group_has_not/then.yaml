@@ -1,14 +1,14 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources: []
 conditions:
-  Ready: "FALSE UnknownResource — web-0 on n208 is of resource web, which spec.resources does not name: name it there, or delete the pod"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE UnknownResource — web-0 on n208 is of resource web, which spec.resources does not name: name it there, or delete the pod"
-  Exclusive: "FALSE NotGated — web-0 on n208 never passed the gate and may run; it is adopted where it runs once it is alone on an online owner, else delete it"
+  Ready: "FALSE UnknownResource — web-0 on n208 belongs to resource web, which is not listed in spec.resources. Add the resource there, or delete the pod."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE UnknownResource — web-0 on n208 belongs to resource web, which is not listed in spec.resources. Add the resource there, or delete the pod."
+  Exclusive: "FALSE NotGated — web-0 on n208 never passed the scheduling gate and may be running. The group adopts such a pod in place once it is the only instance and runs on an online owner. Otherwise, delete the pod."
   Suspended: FALSE Quorate
-  Stalled: "TRUE UnknownResource — web-0 on n208 is of resource web, which spec.resources does not name: name it there, or delete the pod"
+  Stalled: "TRUE UnknownResource — web-0 on n208 belongs to resource web, which is not listed in spec.resources. Add the resource there, or delete the pod."
   ReadyToFailOver: FALSE NotActive
 votes:
   n202: "counted, READY Eligible"
@@ -17,5 +17,5 @@ votes:
 in doubt:
   - "web-0 on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: UnknownResource — web-0 on n208 is of resource web, which spec.resources does not name: name it there, or delete the pod"
+  - "Start: UnknownResource — web-0 on n208 belongs to resource web, which is not listed in spec.resources. Add the resource there, or delete the pod."
 look again: 15s

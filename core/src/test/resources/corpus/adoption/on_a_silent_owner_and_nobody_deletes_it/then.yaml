@@ -1,23 +1,23 @@
 steps: []
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still run on n202 (Lease silent). If n202 comes back, it keeps running there. To give it up: kubectl -n shop delete pod db-0 --wait=false."
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
-  Active: "FALSE NotGated — nothing is started beside db-0 on n202, which never passed the gate"
-  Exclusive: "FALSE NotGated — db-0 on n202 never passed the gate and may run; it is adopted where it runs once it is alone on an online owner, else delete it"
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (no heartbeats). If n202 comes back, the pod keeps running there. To give the pod up, run `kubectl -n shop delete pod db-0 --wait=false`."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: "FALSE NotGated — Nothing is started alongside db-0 on n202, which never passed the scheduling gate."
+  Exclusive: "FALSE NotGated — db-0 on n202 never passed the scheduling gate and may be running. The group adopts such a pod in place once it is the only instance and runs on an online owner. Otherwise, delete the pod."
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still run on n202 (Lease silent). If n202 comes back, it keeps running there. To give it up: kubectl -n shop delete pod db-0 --wait=false."
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (no heartbeats). If n202 comes back, the pod keeps running there. To give the pod up, run `kubectl -n shop delete pod db-0 --wait=false`."
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: NotGated — nothing is started beside db-0 on n202, which never passed the gate"
-  - "Start on n202: NodeSilent — Lease silent; boot id boot-1"
+  - "Start: NotGated — Nothing is started alongside db-0 on n202, which never passed the scheduling gate."
+  - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 look again: 15s

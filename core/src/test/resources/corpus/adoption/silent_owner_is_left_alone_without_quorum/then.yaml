@@ -1,22 +1,22 @@
 steps: []
-verdict: "NO — 1 of 3 owners online, 2 needed; missing: n208 (Lease silent), n214 (Lease silent)"
+verdict: "NO — The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no heartbeats)."
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE VotesMissing — 1 of 3 owners online, 2 needed; missing: n208 (Lease silent), n214 (Lease silent)"
-  Quorate: "FALSE VotesMissing — 1 of 3 owners online, 2 needed; missing: n208 (Lease silent), n214 (Lease silent)"
-  Active: "FALSE Suspended — no quorum: 1 of 3 owners online, 2 needed; missing: n208 (Lease silent), n214 (Lease silent)"
-  Exclusive: "FALSE NotGated — db-0 on n208 never passed the gate and may run; it is adopted where it runs once it is alone on an online owner, else delete it"
-  Suspended: FALSE StopNotProven — db-0 on n208 may be running; the stop is not proven yet
+  Ready: "FALSE VotesMissing — The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no heartbeats)."
+  Quorate: "FALSE VotesMissing — The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no heartbeats)."
+  Active: "FALSE Suspended — Quorum is lost. The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no heartbeats)."
+  Exclusive: "FALSE NotGated — db-0 on n208 never passed the scheduling gate and may be running. The group adopts such a pod in place once it is the only instance and runs on an online owner. Otherwise, delete the pod."
+  Suspended: "FALSE StopNotProven — db-0 on n208 may still be running. Quorum is lost, but the stop is not proven yet."
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
   n202: "counted, READY Eligible"
-  n208: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
-  n214: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n208: "missing, IMPOSSIBLE NodeSilent — Node n208 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  n214: "missing, IMPOSSIBLE NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 in doubt:
   - "db-0 on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: Waiting — waits for quorum: 1 of 3 owners online, 2 needed; missing: n208 (Lease silent), n214 (Lease silent)"
+  - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no heartbeats)."
 look again: 15s

@@ -1,15 +1,15 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "main: db-a InDoubt"
 conditions:
-  Ready: "FALSE Contradiction — db-a on n202, db-b on n208 never passed the gate and may run where the group may not; delete: kubectl -n shop delete pod NAME"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE NotGated — nothing is started beside db-a on n202, db-b on n208, which never passed the gate"
-  Exclusive: "FALSE NotGated — db-a on n202, db-b on n208 never passed the gate and may run; it is adopted where it runs once it is alone on an online owner, else delete it"
+  Ready: "FALSE Contradiction — db-a on n202, db-b on n208 never passed the scheduling gate and may be running where the group is not allowed to run. Delete each such pod with `kubectl -n shop delete pod NAME`."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE NotGated — Nothing is started alongside db-a on n202, db-b on n208, which never passed the scheduling gate."
+  Exclusive: "FALSE NotGated — db-a on n202, db-b on n208 never passed the scheduling gate and may be running. The group adopts such a pod in place once it is the only instance and runs on an online owner. Otherwise, delete the pod."
   Suspended: FALSE Quorate
-  Stalled: "TRUE Contradiction — db-a on n202, db-b on n208 never passed the gate and may run where the group may not; delete: kubectl -n shop delete pod NAME"
+  Stalled: "TRUE Contradiction — db-a on n202, db-b on n208 never passed the scheduling gate and may be running where the group is not allowed to run. Delete each such pod with `kubectl -n shop delete pod NAME`."
   ReadyToFailOver: FALSE NotActive
 votes:
   n202: "counted, READY Eligible"
@@ -19,5 +19,5 @@ in doubt:
   - "db-a on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
   - "db-b on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: NotGated — nothing is started beside db-a on n202, db-b on n208, which never passed the gate"
+  - "Start: NotGated — Nothing is started alongside db-a on n202, db-b on n208, which never passed the scheduling gate."
 look again: 15s

@@ -1,22 +1,22 @@
 steps:
-  - write group record: "Released: the claim on n208 ends, RunsAlready"
+  - write group record: "Released: The group released its claim on n208 because a pod that never passed the scheduling gate is already running (RunsAlready)."
     epoch: 1
     owners: "n202, n208, n214"
     claim: released n208 in boot-1 because RunsAlready
     instances:
       - "db-0 on n208, found, admitted"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n208, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: FALSE EvidenceMissing — db-0 may still run on n208 (online).
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE EvidenceMissing — db-0 may still run on n208 (online).
-  Exclusive: "FALSE NotGated — db-0 on n208 never passed the gate and may run; it is adopted where it runs once it is alone on an online owner, else delete it"
+  Ready: FALSE EvidenceMissing — db-0 may still be running on n208 (online).
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE EvidenceMissing — db-0 may still be running on n208 (online).
+  Exclusive: "FALSE NotGated — db-0 on n208 never passed the scheduling gate and may be running. The group adopts such a pod in place once it is the only instance and runs on an online owner. Otherwise, delete the pod."
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n208 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n208 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, ACTIVE Claimed"
@@ -24,5 +24,5 @@ votes:
 in doubt:
   - "db-0 on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Failback to n202: FailbackNever — spec.failback.policy is Never"
+  - "Failback to n202: FailbackNever — spec.failback.policy is Never."
 look again: 15s

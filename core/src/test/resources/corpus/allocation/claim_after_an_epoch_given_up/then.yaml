@@ -1,5 +1,5 @@
 steps:
-  - write group record: "Start: n202 under epoch 6 (RunAlways)"
+  - write group record: "Start: Starting the group on n202 under epoch 6 because spec.run is Always again (RunAlways)."
     epoch: 6
     owners: "n202, n208, n214"
     claim: held n202 in boot-1 because RunAlways
@@ -7,15 +7,15 @@ steps:
       - "db-0/b on n202, epoch 6, admitted"
     history:
       - "6 Start from n202 to n202 because RunAlways, proven by StopProof"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 5"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: FALSE Starting — db-0 is being let through
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Starting — db-0 is being let through
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Starting — db-0 is being released from the scheduling gate.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — db-0 is being released from the scheduling gate.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive

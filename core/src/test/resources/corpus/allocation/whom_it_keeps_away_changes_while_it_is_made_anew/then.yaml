@@ -1,25 +1,25 @@
 steps:
-  - write node record n202: room for epoch 1
+  - write node record n202: reserving capacity for epoch 1
     is: up in boot-1
     groups:
       - shop/orders-db
     allocations:
       - shop/orders-db epoch 1 asks cpu 3 apart from shop/replica
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources: []
 conditions:
-  Ready: FALSE Waiting — waits for the next pod of Deployment db
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Waiting — waits for the next pod of Deployment db
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Waiting — The group is waiting for Deployment db to create its next pod.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Waiting — The group is waiting for Deployment db to create its next pod.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of main: Waiting — waits for the next pod of Deployment db"
+  - "Start of main: Waiting — The group is waiting for Deployment db to create its next pod."
 look again: 15s

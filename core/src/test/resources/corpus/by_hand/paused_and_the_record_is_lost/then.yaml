@@ -1,5 +1,5 @@
 steps:
-  - write group record: "Rebuilt: there is no group record, and there has been epoch 3"
+  - write group record: "Rebuilt: The group's record was rebuilt because it was missing, although the group had reached epoch 3."
     epoch: 3
     owners: "n202, n208, n214"
     claim: held n202 in boot-1 because Rebuilt
@@ -7,14 +7,14 @@ steps:
       - "db-0 on n202, epoch 3, admitted"
     history:
       - 3 Rebuild to n202 because Rebuilt
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 3"
 resources: []
 conditions:
-  Ready: "FALSE RecordLost — db-0 on n202 may be running, and the group's record does not know it"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "UNKNOWN RecordLost — db-0 on n202 may be running, and the group's record does not know it"
-  Exclusive: "FALSE EvidenceMissing — db-0 on n202 may be running, and the group's record does not know it"
+  Ready: FALSE RecordLost — db-0 on n202 may be running without an entry in the group's record.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: UNKNOWN RecordLost — db-0 on n202 may be running without an entry in the group's record.
+  Exclusive: FALSE EvidenceMissing — db-0 on n202 may be running without an entry in the group's record.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -23,5 +23,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: Paused — spec.run is Paused: nothing is started, stopped or moved"
+  - "Start: Paused — spec.run is Paused, so nothing is started, stopped or moved."
 look again: on the next event

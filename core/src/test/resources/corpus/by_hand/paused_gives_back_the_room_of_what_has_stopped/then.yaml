@@ -1,17 +1,17 @@
 steps:
-  - write node record n202: no longer claimed
+  - write node record n202: the node is no longer claimed
     is: up in boot-1
     groups:
       - shop/orders-db
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: "FALSE Paused — spec.run is Paused: nothing is started, stopped or moved"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE Paused — spec.run is Paused: nothing is started, stopped or moved"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE Paused — spec.run is Paused, so nothing is started, stopped or moved."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE Paused — spec.run is Paused, so nothing is started, stopped or moved."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -20,5 +20,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: Paused — spec.run is Paused: nothing is started, stopped or moved"
+  - "Start: Paused — spec.run is Paused, so nothing is started, stopped or moved."
 look again: on the next event

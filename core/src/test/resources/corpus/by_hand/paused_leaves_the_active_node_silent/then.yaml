@@ -1,22 +1,22 @@
 steps: []
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
 active: "n202, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE NodeSilent — n202 sends no heartbeats; spec.run is Paused: nothing is started, stopped or moved"
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
-  Active: "UNKNOWN NodeSilent — n202 sends no heartbeats; spec.run is Paused: nothing is started, stopped or moved"
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (Lease silent).
+  Ready: "FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals). spec.run is Paused, so nothing is started, stopped or moved."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: "UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). spec.run is Paused, so nothing is started, stopped or moved."
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE Paused — spec.run is not Always: nothing is moved"
+  ReadyToFailOver: FALSE Paused — The group does not fail over because spec.run is not Always.
 votes:
-  n202: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: Paused — spec.run is Paused: nothing is started, stopped or moved"
+  - "Start: Paused — spec.run is Paused, so nothing is started, stopped or moved."
 look again: on the next event

@@ -1,13 +1,13 @@
 steps:
   - take the finalizer off db-0: StopProof
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources: []
 conditions:
-  Ready: "FALSE Paused — spec.run is Paused: nothing is started, stopped or moved"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE Paused — spec.run is Paused: nothing is started, stopped or moved"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE Paused — spec.run is Paused, so nothing is started, stopped or moved."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE Paused — spec.run is Paused, so nothing is started, stopped or moved."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -16,5 +16,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: Paused — spec.run is Paused: nothing is started, stopped or moved"
+  - "Start: Paused — spec.run is Paused, so nothing is started, stopped or moved."
 look again: on the next event

@@ -1,5 +1,5 @@
 steps:
-  - write group record: "Move: n202 under epoch 2 (Relocation)"
+  - write group record: "Move: Restarting the group on n202 under epoch 2 because a Relocation requested a move (Relocation)."
     epoch: 2
     owners: "n202, n208, n214"
     claim: held n202 in boot-1 because Relocation
@@ -7,15 +7,15 @@ steps:
       - "db-0/b on n202, epoch 2, admitted"
     history:
       - "2 Move from n202 to n202 because Relocation, proven by StopProof"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: FALSE Starting — db-0 is being let through
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Starting — db-0 is being let through
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Starting — db-0 is being released from the scheduling gate.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — db-0 is being released from the scheduling gate.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -24,5 +24,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 relocations:
-  - maintenance EXPIRED — ended at 2026-11-23T11:59:59Z
+  - maintenance EXPIRED — The Relocation expired at 2026-11-23T11:59:59Z before the move was complete.
 look again: 15s

@@ -1,27 +1,27 @@
 steps:
-  - write group record: "Released: the claim on n202 ends, Relocation"
+  - write group record: "Released: The group released its claim on n202 because a Relocation requested a move (Relocation)."
     epoch: 1
     owners: "n202, n208, n214"
     claim: released n202 in boot-1 because Relocation
     instances:
       - "db-0 on n202, epoch 1, admitted"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — active on n202 under epoch 1
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: TRUE InstancesReady — db-0 is ready on n202
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Active — The group is active on n202 under epoch 1.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 relocations:
-  - maintenance WAITING — moves
-  - "second REFUSED — an older request rules: maintenance; delete it, and ask again"
+  - maintenance WAITING — The group is moving.
+  - "second REFUSED — The older Relocation maintenance is still in effect. Delete it, and create this one again."
 look again: 1800s

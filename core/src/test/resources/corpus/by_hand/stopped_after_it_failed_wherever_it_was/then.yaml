@@ -1,13 +1,13 @@
 steps: []
-verdict: "YES — 3 of 3 votes, 2 needed (the control plane votes as witness)"
+verdict: YES — The group has 3 of 3 votes and needs 2 (the control plane votes as a witness).
 active: "nowhere, epoch 3"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: TRUE Stopped — spec.run is Stopped; set Always to start it
-  Quorate: "TRUE Majority — 3 of 3 votes, 2 needed (the control plane votes as witness)"
-  Active: FALSE Stopped — spec.run is Stopped; set Always to start it
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Stopped — spec.run is Stopped. Set it to Always to start the group.
+  Quorate: TRUE Majority — The group has 3 of 3 votes and needs 2 (the control plane votes as a witness).
+  Active: FALSE Stopped — spec.run is Stopped. Set it to Always to start the group.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -15,5 +15,5 @@ votes:
   n202: "counted, READY Eligible"
   n208: "counted, READY Eligible"
 not done:
-  - "Start: Stopped — spec.run is Stopped; set Always to start it"
+  - "Start: Stopped — spec.run is Stopped. Set it to Always to start the group."
 look again: on the next event

@@ -1,13 +1,13 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: TRUE Stopped — spec.run is Stopped; set Always to start it
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Stopped — spec.run is Stopped; set Always to start it
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Stopped — spec.run is Stopped. Set it to Always to start the group.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Stopped — spec.run is Stopped. Set it to Always to start the group.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -16,5 +16,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: Stopped — spec.run is Stopped; set Always to start it"
+  - "Start: Stopped — spec.run is Stopped. Set it to Always to start the group."
 look again: on the next event

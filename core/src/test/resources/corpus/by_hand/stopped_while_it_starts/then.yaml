@@ -1,14 +1,14 @@
 steps:
-  - delete db-0: Stopped
-verdict: "YES — 3 of 3 owners online, 2 needed"
+  - delete db-0: "Stopped: the group has released its claim on n202"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 Starting"
 conditions:
-  Ready: "FALSE Stopped — spec.run is Stopped; not proven stopped yet: db-0"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE Stopped — spec.run is Stopped; not proven stopped yet: db-0"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Stopped — spec.run is Stopped. There is no proof yet that db-0 stopped.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Stopped — spec.run is Stopped. There is no proof yet that db-0 stopped.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -17,5 +17,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: Stopped — spec.run is Stopped; not proven stopped yet: db-0"
+  - "Start: Stopped — spec.run is Stopped. There is no proof yet that db-0 stopped."
 look again: on the next event

@@ -1,26 +1,26 @@
 steps:
-  - write group record: "Released: the claim on n202 ends, Stopped"
+  - write group record: "Released: The group released its claim on n202 because spec.run is Stopped (Stopped)."
     epoch: 1
     owners: "n202, n208, n214"
     claim: released n202 in boot-1 because Stopped
     instances:
       - "db-0 on n202, epoch 1, admitted"
-verdict: "NO — 1 of 3 owners online, 2 needed; missing: n208 (Lease silent), n214 (Lease silent)"
+verdict: "NO — The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no heartbeats)."
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: "FALSE VotesMissing — 1 of 3 owners online, 2 needed; missing: n208 (Lease silent), n214 (Lease silent)"
-  Quorate: "FALSE VotesMissing — 1 of 3 owners online, 2 needed; missing: n208 (Lease silent), n214 (Lease silent)"
-  Active: TRUE InstancesReady — db-0 is ready on n202
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
-  Suspended: "FALSE Frozen — onLoss is Freeze: what runs is left alone, nothing is started or moved"
+  Ready: "FALSE VotesMissing — The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no heartbeats)."
+  Quorate: "FALSE VotesMissing — The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no heartbeats)."
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
+  Suspended: "FALSE Frozen — Quorum is lost, but spec.quorum.onLoss is Freeze: running pods keep running, and nothing is started or moved."
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE Stopped — spec.run is not Always: nothing is moved"
+  ReadyToFailOver: FALSE Stopped — The group does not fail over because spec.run is not Always.
 votes:
   n202: "counted, ACTIVE Claimed"
-  n208: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
-  n214: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n208: "missing, IMPOSSIBLE NodeSilent — Node n208 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  n214: "missing, IMPOSSIBLE NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 not done:
-  - "Start: Stopped — spec.run is Stopped; not proven stopped yet: db-0"
+  - "Start: Stopped — spec.run is Stopped. There is no proof yet that db-0 stopped."
 look again: on the next event

@@ -1,22 +1,22 @@
 steps:
-  - write group record: "Released: the claim on n299 ends, OwnerRemoved"
+  - write group record: "Released: The group released its claim on n299 because n299 was removed from spec.nodes (OwnerRemoved)."
     epoch: 3
     owners: "n202, n208, n214"
     claim: released n299 in boot-1 because OwnerRemoved
     instances:
       - "db-0 on n299, epoch 3, admitted"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n299, epoch 3"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — active on n299 under epoch 3
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: TRUE InstancesReady — db-0 is ready on n299
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Active — The group is active on n299 under epoch 3.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: TRUE InstancesReady — db-0 is ready on n299.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n299 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n299 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, READY Eligible"

@@ -1,23 +1,23 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n299, epoch 3"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — active on n299 under epoch 3
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "TRUE InstancesReady — db-0 is ready on n299; Failover from n299: n299 is no owner any more, and is not left for nothing: free an owner, or list it in spec.nodes again; no owner can take over: n202 (cordoned: votes, but is not made active), n208 (cordoned: votes, but is not made active), n214 (cordoned: votes, but is not made active)"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Active — The group is active on n299 under epoch 3.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "TRUE InstancesReady — db-0 is ready on n299. Failover from n299 is on hold. Node n299 is no longer an owner, but the group stays there until it can start elsewhere. Make an owner available, or add the node to spec.nodes again. No owner can take over. Node n202 is cordoned: it counts toward quorum, but the group does not start there. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoSuccessor — if n299 were lost, nobody could follow: n202 (cordoned: votes, but is not made active), n208 (cordoned: votes, but is not made active), n214 (cordoned: votes, but is not made active)"
+  ReadyToFailOver: "FALSE NoSuccessor — If n299 failed, no other owner could take over. Node n202 is cordoned: it counts toward quorum, but the group does not start there. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 votes:
-  n202: "counted, IMPOSSIBLE Cordoned — cordoned: votes, but is not made active"
-  n208: "counted, IMPOSSIBLE Cordoned — cordoned: votes, but is not made active"
-  n214: "counted, IMPOSSIBLE Cordoned — cordoned: votes, but is not made active"
+  n202: "counted, IMPOSSIBLE Cordoned — Node n202 is cordoned: it counts toward quorum, but the group does not start there."
+  n208: "counted, IMPOSSIBLE Cordoned — Node n208 is cordoned: it counts toward quorum, but the group does not start there."
+  n214: "counted, IMPOSSIBLE Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 not done:
-  - "Start on n202: Cordoned — cordoned: votes, but is not made active"
-  - "Start on n208: Cordoned — cordoned: votes, but is not made active"
-  - "Start on n214: Cordoned — cordoned: votes, but is not made active"
-  - "Failover from n299: NoEligibleOwner — n299 is no owner any more, and is not left for nothing: free an owner, or list it in spec.nodes again; no owner can take over: n202 (cordoned: votes, but is not made active), n208 (cordoned: votes, but is not made active), n214 (cordoned: votes, but is not made active)"
+  - "Start on n202: Cordoned — Node n202 is cordoned: it counts toward quorum, but the group does not start there."
+  - "Start on n208: Cordoned — Node n208 is cordoned: it counts toward quorum, but the group does not start there."
+  - "Start on n214: Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+  - "Failover from n299: NoEligibleOwner — Node n299 is no longer an owner, but the group stays there until it can start elsewhere. Make an owner available, or add the node to spec.nodes again. No owner can take over. Node n202 is cordoned: it counts toward quorum, but the group does not start there. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 look again: on the next event

@@ -1,23 +1,23 @@
 steps: []
-verdict: "NO — 1 of 3 owners online, 2 needed; missing: n208 (Lease silent), n214 (Lease silent)"
+verdict: "NO — The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no heartbeats)."
 active: "nowhere, epoch 4"
 resources:
   - "main: db-a InDoubt"
 conditions:
-  Ready: "FALSE Contradiction — several instances may be running and nothing says which is right: db-a on n202, db-b on n208; stop all but one: kubectl -n shop delete pod NAME"
-  Quorate: "FALSE VotesMissing — 1 of 3 owners online, 2 needed; missing: n208 (Lease silent), n214 (Lease silent)"
-  Active: "FALSE EvidenceMissing — db-a may still run on n202 (online), db-b may still run on n208 (Lease silent)."
-  Exclusive: "FALSE EvidenceMissing — db-a may still run on n202 (online), db-b may still run on n208 (Lease silent)."
-  Suspended: "FALSE Frozen — onLoss is Freeze: what runs is left alone, nothing is started or moved"
-  Stalled: "TRUE Contradiction — several instances may be running and nothing says which is right: db-a on n202, db-b on n208; stop all but one: kubectl -n shop delete pod NAME"
+  Ready: "FALSE Contradiction — Several instances may be running, and Quorate cannot tell which one is right: db-a on n202, db-b on n208. Stop all but one with `kubectl -n shop delete pod NAME`."
+  Quorate: "FALSE VotesMissing — The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no heartbeats)."
+  Active: FALSE EvidenceMissing — db-a may still be running on n202 (online). db-b may still be running on n208 (no heartbeats).
+  Exclusive: FALSE EvidenceMissing — db-a may still be running on n202 (online). db-b may still be running on n208 (no heartbeats).
+  Suspended: "FALSE Frozen — Quorum is lost, but spec.quorum.onLoss is Freeze: running pods keep running, and nothing is started or moved."
+  Stalled: "TRUE Contradiction — Several instances may be running, and Quorate cannot tell which one is right: db-a on n202, db-b on n208. Stop all but one with `kubectl -n shop delete pod NAME`."
   ReadyToFailOver: FALSE NotActive
 votes:
   n202: "counted, READY Eligible"
-  n208: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
-  n214: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n208: "missing, IMPOSSIBLE NodeSilent — Node n208 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  n214: "missing, IMPOSSIBLE NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 in doubt:
   - "db-a on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
   - "db-b on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: Contradiction — several instances may be running and nothing says which is right"
+  - "Start: Contradiction — Several instances may be running, and Quorate cannot tell which one is right."
 look again: 15s

@@ -1,19 +1,19 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 3"
 resources: []
 conditions:
-  Ready: "FALSE RecordUnreadable — the group's record contradicts itself, claim: a held claim names no node; nothing is started or stopped. Restore the record as it was, or, once everything of the group is stopped, take off its finalizer and delete it"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "UNKNOWN RecordUnreadable — the group's record contradicts itself, claim: a held claim names no node; nothing is started or stopped. Restore the record as it was, or, once everything of the group is stopped, take off its finalizer and delete it"
-  Exclusive: "UNKNOWN RecordUnreadable — the group's record contradicts itself, claim: a held claim names no node; nothing is started or stopped. Restore the record as it was, or, once everything of the group is stopped, take off its finalizer and delete it"
-  Suspended: "UNKNOWN RecordUnreadable — the group's record contradicts itself, claim: a held claim names no node; nothing is started or stopped. Restore the record as it was, or, once everything of the group is stopped, take off its finalizer and delete it"
-  Stalled: "TRUE RecordUnreadable — the group's record contradicts itself, claim: a held claim names no node; nothing is started or stopped. Restore the record as it was, or, once everything of the group is stopped, take off its finalizer and delete it"
+  Ready: "FALSE RecordUnreadable — The group's record is inconsistent (claim: a held claim names no node). Nothing is started or stopped. Restore the record as it was. Or, once all pods of the group have stopped, remove the record's finalizer and delete the record."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "UNKNOWN RecordUnreadable — The group's record is inconsistent (claim: a held claim names no node). Nothing is started or stopped. Restore the record as it was. Or, once all pods of the group have stopped, remove the record's finalizer and delete the record."
+  Exclusive: "UNKNOWN RecordUnreadable — The group's record is inconsistent (claim: a held claim names no node). Nothing is started or stopped. Restore the record as it was. Or, once all pods of the group have stopped, remove the record's finalizer and delete the record."
+  Suspended: "UNKNOWN RecordUnreadable — The group's record is inconsistent (claim: a held claim names no node). Nothing is started or stopped. Restore the record as it was. Or, once all pods of the group have stopped, remove the record's finalizer and delete the record."
+  Stalled: "TRUE RecordUnreadable — The group's record is inconsistent (claim: a held claim names no node). Nothing is started or stopped. Restore the record as it was. Or, once all pods of the group have stopped, remove the record's finalizer and delete the record."
   ReadyToFailOver: FALSE NotActive
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: RecordUnreadable — the group's record contradicts itself, claim: a held claim names no node; nothing is started or stopped. Restore the record as it was, or, once everything of the group is stopped, take off its finalizer and delete it"
+  - "Start: RecordUnreadable — The group's record is inconsistent (claim: a held claim names no node). Nothing is started or stopped. Restore the record as it was. Or, once all pods of the group have stopped, remove the record's finalizer and delete the record."
 look again: 15s

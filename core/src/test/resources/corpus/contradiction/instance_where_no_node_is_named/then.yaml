@@ -1,15 +1,15 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 3"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still be started. Its object is gone without proof (finalizer removed?). The node that it was bound to, if any, is unknown: make sure that it runs on none, and take the entry of db-0 out of the group's record."
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE EvidenceMissing — db-0 may still be started.
+  Ready: "FALSE FenceNeeded — db-0 may still be started. The Pod object was removed without proof that the pod stopped; its finalizer may have been removed by hand. It is unknown which node the pod was bound to, if any. Make sure that it runs on no node, then remove the entry of db-0 from the group's record."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE EvidenceMissing — db-0 may still be started. The group does not start again until the stop is proven; the next owner is n202.
   Exclusive: FALSE EvidenceMissing — db-0 may still be started.
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still be started. Its object is gone without proof (finalizer removed?). The node that it was bound to, if any, is unknown: make sure that it runs on none, and take the entry of db-0 out of the group's record."
+  Stalled: "TRUE FenceNeeded — db-0 may still be started. The Pod object was removed without proof that the pod stopped; its finalizer may have been removed by hand. It is unknown which node the pod was bound to, if any. Make sure that it runs on no node, then remove the entry of db-0 from the group's record."
   ReadyToFailOver: FALSE NotActive
 votes:
   n202: "counted, READY Eligible"
@@ -18,6 +18,6 @@ votes:
 in doubt:
   - "db-0, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: EvidenceMissing — db-0 is not proven stopped"
-  - "Start of main: Waiting — the next pod waits until db-0 is proven stopped"
+  - "Start: EvidenceMissing — There is no proof yet that db-0 stopped."
+  - "Start of main: Waiting — The next pod waits for proof that db-0 stopped."
 look again: 15s

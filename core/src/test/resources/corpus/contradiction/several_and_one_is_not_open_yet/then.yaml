@@ -1,14 +1,14 @@
 steps:
-  - delete db-b: "TakenBack: it never ran, and another that may be running could be the right one"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+  - delete db-b: "TakenBack: the pod never ran, and another pod that may be running could be the right one"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 4"
 resources:
   - "main: db-a InDoubt"
 conditions:
-  Ready: FALSE EvidenceMissing — db-a may still run on n202 (online).
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE EvidenceMissing — db-a may still run on n202 (online).
-  Exclusive: FALSE EvidenceMissing — db-a may still run on n202 (online).
+  Ready: FALSE EvidenceMissing — db-a may still be running on n202 (online). The group does not start again until the stop is proven; the next owner is n202.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE EvidenceMissing — db-a may still be running on n202 (online). The group does not start again until the stop is proven; the next owner is n202.
+  Exclusive: FALSE EvidenceMissing — db-a may still be running on n202 (online).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -19,5 +19,5 @@ votes:
 in doubt:
   - "db-a on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: Contradiction — several instances may be running and nothing says which is right"
+  - "Start: Contradiction — Several instances may be running, and Quorate cannot tell which one is right."
 look again: 15s

@@ -1,19 +1,19 @@
 steps:
-  - write group record: "Contradicted: db-0 on n202 was recorded as stopped, and may run"
+  - write group record: "Contradicted: db-0 on n202 had been recorded as stopped but may still be running. New proof of the stop is needed."
     epoch: 3
     owners: "n202, n208, n214"
     claim: released n202 in boot-1 because QuorumLost
     instances:
       - "db-0 on n202, epoch 3, admitted"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 3"
 resources:
   - "main: db-0 Stopping"
 conditions:
-  Ready: FALSE Stopping — db-0 on n202 is being stopped
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Stopping — db-0 on n202 is being stopped
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (online).
+  Ready: FALSE Stopping — db-0 on n202 is being stopped.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Stopping — db-0 on n202 is being stopped.
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (online).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive

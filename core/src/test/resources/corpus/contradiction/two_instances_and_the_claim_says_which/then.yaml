@@ -1,17 +1,17 @@
 steps:
-  - delete db-b: "NotClaimed: n202 is claimed, under epoch 3"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+  - delete db-b: "NotClaimed: the pod is not part of the current claim on n202 under epoch 3"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 3"
 resources:
   - "main: db-a Ready"
 conditions:
-  Ready: FALSE EvidenceMissing — db-b may still run on n208 (online).
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: TRUE InstancesReady — db-a is ready on n202
-  Exclusive: FALSE EvidenceMissing — db-b may still run on n208 (online).
+  Ready: FALSE EvidenceMissing — db-b may still be running on n208 (online).
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: TRUE InstancesReady — db-a is ready on n202.
+  Exclusive: FALSE EvidenceMissing — db-b may still be running on n208 (online).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE EvidenceMissing — if n202 were lost, the group could not start: db-b on n208 is not proven stopped"
+  ReadyToFailOver: "FALSE EvidenceMissing — If n202 failed, the group could not start elsewhere. There is no proof yet that db-b on n208 stopped."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
@@ -19,5 +19,5 @@ votes:
 in doubt:
   - "db-b on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: EvidenceMissing — db-b on n208 is not proven stopped"
+  - "Start: EvidenceMissing — There is no proof yet that db-b on n208 stopped."
 look again: 15s

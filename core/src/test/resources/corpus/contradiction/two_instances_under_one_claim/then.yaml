@@ -1,16 +1,16 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 3"
 resources:
   - "main: db-a InDoubt"
 conditions:
-  Ready: "FALSE Contradiction — several instances may be running and nothing says which is right: db-a on n202, db-b on n202; stop all but one: kubectl -n shop delete pod NAME"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE EvidenceMissing — db-a may still run on n202 (online), db-b may still run on n202 (online)."
-  Exclusive: "FALSE EvidenceMissing — db-a may still run on n202 (online), db-b may still run on n202 (online)."
+  Ready: "FALSE Contradiction — Several instances may be running, and Quorate cannot tell which one is right: db-a on n202, db-b on n202. Stop all but one with `kubectl -n shop delete pod NAME`."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE EvidenceMissing — db-a may still be running on n202 (online). db-b may still be running on n202 (online).
+  Exclusive: FALSE EvidenceMissing — db-a may still be running on n202 (online). db-b may still be running on n202 (online).
   Suspended: FALSE Quorate
-  Stalled: "TRUE Contradiction — several instances may be running and nothing says which is right: db-a on n202, db-b on n202; stop all but one: kubectl -n shop delete pod NAME"
-  ReadyToFailOver: "FALSE SeveralPods — if n202 were lost, the group could not start: db-a, db-b wait at the gate, and only one may pass: bring the workload down to one replica"
+  Stalled: "TRUE Contradiction — Several instances may be running, and Quorate cannot tell which one is right: db-a on n202, db-b on n202. Stop all but one with `kubectl -n shop delete pod NAME`."
+  ReadyToFailOver: "FALSE SeveralPods — If n202 failed, the group could not start elsewhere. db-a, db-b are waiting at the scheduling gate, but only one pod may start. Scale the workload down to one replica."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
@@ -19,5 +19,5 @@ in doubt:
   - "db-a on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
   - "db-b on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: Contradiction — several instances may be running and nothing says which is right"
+  - "Start: Contradiction — Several instances may be running, and Quorate cannot tell which one is right."
 look again: 15s

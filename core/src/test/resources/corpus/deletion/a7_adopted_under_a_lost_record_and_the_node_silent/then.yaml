@@ -1,5 +1,5 @@
 steps:
-  - write group record: "Rebuilt: the group record says epoch 0, and there has been epoch 1"
+  - write group record: "Rebuilt: The group's record was rebuilt because it was at epoch 0, although the group had reached epoch 1."
     epoch: 1
     owners: "n202, n208, n214"
     claim: held n202 in boot-1 because Rebuilt
@@ -7,25 +7,25 @@ steps:
       - "db-0 on n202, epoch 1, admitted"
     history:
       - 1 Rebuild to n202 because Rebuilt
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still run on n202 (Lease silent). If n202 comes back, it keeps running there. To give it up: kubectl -n shop delete pod db-0 --wait=false."
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
-  Active: FALSE Deleting — the group is being deleted; what runs keeps running without it
-  Exclusive: "FALSE NotGated — db-0 on n202 never passed the gate and may run; it is adopted where it runs once it is alone on an online owner, else delete it"
-  Suspended: FALSE Deleting — the group is being deleted; what runs keeps running without it
-  Stalled: "TRUE FenceNeeded — db-0 may still run on n202 (Lease silent). If n202 comes back, it keeps running there. To give it up: kubectl -n shop delete pod db-0 --wait=false."
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (no heartbeats). If n202 comes back, the pod keeps running there. To give the pod up, run `kubectl -n shop delete pod db-0 --wait=false`."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: FALSE Deleting — The group is being deleted. Running pods keep running without it.
+  Exclusive: "FALSE NotGated — db-0 on n202 never passed the scheduling gate and may be running. The group adopts such a pod in place once it is the only instance and runs on an online owner. Otherwise, delete the pod."
+  Suspended: FALSE Deleting — The group is being deleted. Running pods keep running without it.
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (no heartbeats). If n202 comes back, the pod keeps running there. To give the pod up, run `kubectl -n shop delete pod db-0 --wait=false`."
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: Deleting — the group is being deleted"
-  - "Start on n202: NodeSilent — Lease silent; boot id boot-1"
+  - "Start: Deleting — The group is being deleted."
+  - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 look again: 15s

@@ -1,24 +1,24 @@
 steps:
-  - write group record: "Created: the group has a record now"
+  - write group record: "Created: The group's record was created."
     epoch: 0
     owners: "n202, n208, n214"
     claim: none
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
 active: "nowhere, epoch 0"
 resources: []
 conditions:
-  Ready: FALSE Deleting — the group is being deleted; what runs keeps running without it
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
-  Active: FALSE Deleting — the group is being deleted; what runs keeps running without it
-  Exclusive: "FALSE NotGated — db-0 on n202 never passed the gate and may run; it is adopted where it runs once it is alone on an online owner, else delete it"
-  Suspended: FALSE Deleting — the group is being deleted; what runs keeps running without it
+  Ready: FALSE Deleting — The group is being deleted. Running pods keep running without it.
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: FALSE Deleting — The group is being deleted. Running pods keep running without it.
+  Exclusive: "FALSE NotGated — db-0 on n202 never passed the scheduling gate and may be running. The group adopts such a pod in place once it is the only instance and runs on an online owner. Otherwise, delete the pod."
+  Suspended: FALSE Deleting — The group is being deleted. Running pods keep running without it.
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: Deleting — the group is being deleted"
-  - "Start on n202: NodeSilent — Lease silent; boot id boot-1"
+  - "Start: Deleting — The group is being deleted."
+  - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 look again: 15s

@@ -1,20 +1,20 @@
 steps:
-  - write group record: "Evidence: db-0 on n202 has stopped (StopProof)"
+  - write group record: "Evidence: db-0 on n202 is proven stopped (evidence: StopProof)."
     epoch: 1
     owners: "n202, n208, n214"
     claim: released n202 in boot-1 because GroupDeleted
     instances:
       - "db-0 on n202, epoch 1, stopped by StopProof"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 Stopping"
 conditions:
-  Ready: FALSE Deleting — the group is being deleted; what runs keeps running without it
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Deleting — the group is being deleted; what runs keeps running without it
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (online).
-  Suspended: FALSE Deleting — the group is being deleted; what runs keeps running without it
+  Ready: FALSE Deleting — The group is being deleted. Running pods keep running without it.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Deleting — The group is being deleted. Running pods keep running without it.
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (online).
+  Suspended: FALSE Deleting — The group is being deleted. Running pods keep running without it.
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
@@ -24,5 +24,5 @@ votes:
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: Deleting — the group is being deleted"
+  - "Start: Deleting — The group is being deleted."
 look again: 15s

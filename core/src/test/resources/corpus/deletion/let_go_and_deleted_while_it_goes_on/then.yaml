@@ -5,15 +5,15 @@ steps:
     is: up in boot-1
   - write node record n214: GroupDeleted
     is: up in boot-1
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 3"
 resources: []
 conditions:
-  Ready: FALSE Deleting — the group is being deleted; what runs keeps running without it
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Deleting — the group is being deleted; what runs keeps running without it
-  Exclusive: UNKNOWN Deleting — the group is being deleted; what runs keeps running without it
-  Suspended: FALSE Deleting — the group is being deleted; what runs keeps running without it
+  Ready: FALSE Deleting — The group is being deleted. Running pods keep running without it.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Deleting — The group is being deleted. Running pods keep running without it.
+  Exclusive: UNKNOWN Deleting — The group is being deleted. Running pods keep running without it.
+  Suspended: FALSE Deleting — The group is being deleted. Running pods keep running without it.
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
@@ -21,5 +21,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: Deleting — the group is being deleted"
+  - "Start: Deleting — The group is being deleted."
 look again: 15s

@@ -5,21 +5,21 @@ steps:
     is: down in boot-1
   - write node record n214: GroupDeleted
     is: down in boot-1
-verdict: "NO — 1 of 3 owners online, 2 needed; missing: n208 (Lease silent), n214 (Lease silent)"
+verdict: "NO — The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no heartbeats)."
 active: "nowhere, epoch 1"
 resources: []
 conditions:
-  Ready: "FALSE VotesMissing — 1 of 3 owners online, 2 needed; missing: n208 (Lease silent), n214 (Lease silent)"
-  Quorate: "FALSE VotesMissing — 1 of 3 owners online, 2 needed; missing: n208 (Lease silent), n214 (Lease silent)"
-  Active: FALSE Deleting — the group is being deleted; what runs keeps running without it
-  Exclusive: UNKNOWN Deleting — the group is being deleted; what runs keeps running without it
-  Suspended: FALSE Deleting — the group is being deleted; what runs keeps running without it
+  Ready: "FALSE VotesMissing — The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no heartbeats)."
+  Quorate: "FALSE VotesMissing — The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no heartbeats)."
+  Active: FALSE Deleting — The group is being deleted. Running pods keep running without it.
+  Exclusive: UNKNOWN Deleting — The group is being deleted. Running pods keep running without it.
+  Suspended: FALSE Deleting — The group is being deleted. Running pods keep running without it.
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
   n202: "counted, READY Eligible"
-  n208: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
-  n214: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n208: "missing, IMPOSSIBLE NodeSilent — Node n208 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  n214: "missing, IMPOSSIBLE NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 not done:
-  - "Start: Deleting — the group is being deleted"
+  - "Start: Deleting — The group is being deleted."
 look again: 15s

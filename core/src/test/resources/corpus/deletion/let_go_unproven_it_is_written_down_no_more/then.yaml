@@ -1,21 +1,21 @@
 steps:
-  - take the finalizer off db-0: "GroupDeleted: released"
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
+  - take the finalizer off db-0: "GroupDeleted: the group no longer manages the pod"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
 active: "nowhere, epoch 3"
 resources: []
 conditions:
-  Ready: FALSE Deleting — the group is being deleted; what runs keeps running without it
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
-  Active: FALSE Deleting — the group is being deleted; what runs keeps running without it
-  Exclusive: UNKNOWN Deleting — the group is being deleted; what runs keeps running without it
-  Suspended: FALSE Deleting — the group is being deleted; what runs keeps running without it
+  Ready: FALSE Deleting — The group is being deleted. Running pods keep running without it.
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: FALSE Deleting — The group is being deleted. Running pods keep running without it.
+  Exclusive: UNKNOWN Deleting — The group is being deleted. Running pods keep running without it.
+  Suspended: FALSE Deleting — The group is being deleted. Running pods keep running without it.
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: Deleting — the group is being deleted"
-  - "Start on n202: NodeSilent — Lease silent; boot id boot-1"
+  - "Start: Deleting — The group is being deleted."
+  - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 look again: 15s

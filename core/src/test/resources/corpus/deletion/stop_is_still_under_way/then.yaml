@@ -1,14 +1,14 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 Stopping"
 conditions:
-  Ready: FALSE Deleting — the group is being deleted; what runs keeps running without it
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Deleting — the group is being deleted; what runs keeps running without it
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (online).
-  Suspended: FALSE Deleting — the group is being deleted; what runs keeps running without it
+  Ready: FALSE Deleting — The group is being deleted. Running pods keep running without it.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Deleting — The group is being deleted. Running pods keep running without it.
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (online).
+  Suspended: FALSE Deleting — The group is being deleted. Running pods keep running without it.
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
@@ -18,5 +18,5 @@ votes:
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: Deleting — the group is being deleted"
+  - "Start: Deleting — The group is being deleted."
 look again: 15s

@@ -1,10 +1,10 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 3"
 resources: []
 conditions:
   Ready: "FALSE RecordUnreadable — schema 2, this operator knows 1"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
   Active: "UNKNOWN RecordUnreadable — schema 2, this operator knows 1"
   Exclusive: "UNKNOWN RecordUnreadable — schema 2, this operator knows 1"
   Suspended: "UNKNOWN RecordUnreadable — schema 2, this operator knows 1"

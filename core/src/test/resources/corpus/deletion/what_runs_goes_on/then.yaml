@@ -1,14 +1,14 @@
 steps:
-  - take the finalizer off db-0: "GroupDeleted: released"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+  - take the finalizer off db-0: "GroupDeleted: the group no longer manages the pod"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources: []
 conditions:
-  Ready: FALSE Deleting — the group is being deleted; what runs keeps running without it
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Deleting — the group is being deleted; what runs keeps running without it
-  Exclusive: UNKNOWN Deleting — the group is being deleted; what runs keeps running without it
-  Suspended: FALSE Deleting — the group is being deleted; what runs keeps running without it
+  Ready: FALSE Deleting — The group is being deleted. Running pods keep running without it.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Deleting — The group is being deleted. Running pods keep running without it.
+  Exclusive: UNKNOWN Deleting — The group is being deleted. Running pods keep running without it.
+  Suspended: FALSE Deleting — The group is being deleted. Running pods keep running without it.
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
@@ -16,5 +16,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: Deleting — the group is being deleted"
+  - "Start: Deleting — The group is being deleted."
 look again: 15s

@@ -1,23 +1,23 @@
 steps: []
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (no such node)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no Node object)."
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still run on n202 (no such node). There is no Node object n202 any more: bring that machine back under its name; its kubelet then tells that the pod has stopped; or make sure that it is off, then: kubectl quorate confirm-stopped n202 --boot-id boot-1"
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (no such node)"
-  Active: FALSE EvidenceMissing — db-0 may still run on n202 (no such node).
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (no such node).
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (no Node object). There is no Node object n202 any more. Bring that machine back under the same name, so that its kubelet can report that the pod has stopped. Or make sure that the machine is powered off, then run `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no Node object)."
+  Active: FALSE EvidenceMissing — db-0 may still be running on n202 (no Node object). The group does not start again until the stop is proven; the next owner is n208.
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no Node object).
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still run on n202 (no such node). There is no Node object n202 any more: bring that machine back under its name; its kubelet then tells that the pod has stopped; or make sure that it is off, then: kubectl quorate confirm-stopped n202 --boot-id boot-1"
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (no Node object). There is no Node object n202 any more. Bring that machine back under the same name, so that its kubelet can report that the pod has stopped. Or make sure that the machine is powered off, then run `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "missing, IMPOSSIBLE NodeMissing — no such node"
+  n202: "missing, IMPOSSIBLE NodeMissing — Node n202 does not exist."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: EvidenceMissing — db-0 on n202 is not proven stopped"
-  - "Start on n202: NodeMissing — no such node"
+  - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
+  - "Start on n202: NodeMissing — Node n202 does not exist."
 look again: 15s

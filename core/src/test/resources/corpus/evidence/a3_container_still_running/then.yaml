@@ -1,13 +1,13 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 Stopping"
 conditions:
-  Ready: FALSE Stopping — db-0 on n202 is being stopped
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Stopping — db-0 on n202 is being stopped
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (online).
+  Ready: FALSE Stopping — db-0 on n202 is being stopped.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Stopping — db-0 on n202 is being stopped.
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (online).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -18,5 +18,5 @@ votes:
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: EvidenceMissing — db-0 on n202 is not proven stopped"
+  - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
 look again: 15s

@@ -1,17 +1,17 @@
 steps:
-  - delete db-0: "Ended: its containers have ended; its controller recreates it, unless its work is done"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+  - delete db-0: "Ended: its containers have terminated; its controller recreates it unless its work is complete"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Starting"
 conditions:
-  Ready: FALSE InstanceNotReady — db-0 on n202 is not ready
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE InstanceNotReady — db-0 on n202 is not ready
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE InstanceNotReady — db-0 on n202 is not ready.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE InstanceNotReady — db-0 on n202 is not ready.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"

@@ -1,22 +1,22 @@
 steps:
-  - delete db-0: Cordoned
-verdict: "YES — 3 of 3 owners online, 2 needed"
+  - delete db-0: "Cordoned: the group has released its claim on n202"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 Starting"
 conditions:
-  Ready: FALSE EvidenceMissing — db-0 on n202 is not proven stopped
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE EvidenceMissing — db-0 on n202 is not proven stopped
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE EvidenceMissing — There is no proof yet that db-0 on n202 stopped.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE EvidenceMissing — There is no proof yet that db-0 on n202 stopped.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "counted, IMPOSSIBLE Cordoned — cordoned: votes, but is not made active"
+  n202: "counted, IMPOSSIBLE Cordoned — Node n202 is cordoned: it counts toward quorum, but the group does not start there."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: EvidenceMissing — db-0 on n202 is not proven stopped"
-  - "Start on n202: Cordoned — cordoned: votes, but is not made active"
+  - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
+  - "Start on n202: Cordoned — Node n202 is cordoned: it counts toward quorum, but the group does not start there."
 look again: 15s

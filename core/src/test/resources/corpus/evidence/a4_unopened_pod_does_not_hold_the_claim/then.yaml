@@ -1,26 +1,26 @@
 steps:
-  - write group record: "Released: the claim on n202 ends, NodeSilent"
+  - write group record: "Released: The group released its claim on n202 because n202 stopped responding (NodeSilent)."
     epoch: 1
     owners: "n202, n208, n214"
     claim: released n202 in boot-1 because NodeSilent
     instances:
       - "db-0 on n202, epoch 1, admitted"
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Starting"
 conditions:
-  Ready: FALSE NodeSilent — n202 sends no heartbeats
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
-  Active: UNKNOWN NodeSilent — n202 sends no heartbeats
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals).
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals).
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NoMargin — the loss of n208 or n214 would cost the quorum
+  ReadyToFailOver: FALSE NoMargin — The group would lose quorum if n208 or n214 failed.
 votes:
-  n202: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of main: NodeSilent — n202 is claimed, and nothing is started there: Lease silent"
+  - "Start of main: NodeSilent — The group has claimed n202 but cannot start a pod there. Node n202 sends no heartbeats (Lease renewals)."
 look again: 15s

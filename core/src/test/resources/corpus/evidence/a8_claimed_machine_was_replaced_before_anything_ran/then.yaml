@@ -1,24 +1,24 @@
 steps:
-  - write group record: "Released: the claim on n202 ends, MachineReplaced"
+  - write group record: "Released: The group released its claim on n202 because a different machine took the name n202 (MachineReplaced)."
     epoch: 1
     owners: "n202, n208, n214"
     claim: released n202 in boot-1 because MachineReplaced
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: "FALSE MachineReplaced — n202 is claimed, and nothing is started there: another machine has its name than when it was claimed"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE MachineReplaced — n202 is claimed, and nothing is started there: another machine has its name than when it was claimed"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE MachineReplaced — The group has claimed n202 but cannot start a pod there. A different machine has taken the name n202 since the node was claimed.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE MachineReplaced — The group has claimed n202 but cannot start a pod there. A different machine has taken the name n202 since the node was claimed.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of main: MachineReplaced — n202 is claimed, and nothing is started there: another machine has its name than when it was claimed"
+  - "Start of main: MachineReplaced — The group has claimed n202 but cannot start a pod there. A different machine has taken the name n202 since the node was claimed."
 look again: 15s

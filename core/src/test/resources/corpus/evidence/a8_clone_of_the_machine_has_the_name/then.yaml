@@ -1,15 +1,15 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still run on n202 (another machine now). Another machine has the name n202 now, and speaks for itself only. Make sure that the one with system uuid system-n202 is off, and take the entry of db-0 out of the group's record."
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE EvidenceMissing — db-0 may still run on n202 (another machine now).
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (another machine now).
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (a different machine now has that name). A different machine now has the name n202 and cannot report on the old one. Make sure that the machine with system UUID system-n202 is powered off, then remove the entry of db-0 from the group's record."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE EvidenceMissing — db-0 may still be running on n202 (a different machine now has that name). The group does not start again until the stop is proven; the next owner is n202.
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (a different machine now has that name).
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still run on n202 (another machine now). Another machine has the name n202 now, and speaks for itself only. Make sure that the one with system uuid system-n202 is off, and take the entry of db-0 out of the group's record."
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (a different machine now has that name). A different machine now has the name n202 and cannot report on the old one. Make sure that the machine with system UUID system-n202 is powered off, then remove the entry of db-0 from the group's record."
   ReadyToFailOver: FALSE NotActive
 votes:
   n202: "counted, READY Eligible"
@@ -18,5 +18,5 @@ votes:
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: EvidenceMissing — db-0 on n202 is not proven stopped"
+  - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
 look again: 15s

@@ -1,17 +1,17 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "db: db-0 InDoubt"
   - "exporter: exporter-a Waiting"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still run on n202 (another machine now). Another machine has the name n202 now, and speaks for itself only. Make sure that the one with system uuid system-n202 is off, and take the entry of db-0 out of the group's record."
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE EvidenceMissing — db-0 may still run on n202 (another machine now).
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (another machine now).
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (a different machine now has that name). A different machine now has the name n202 and cannot report on the old one. Make sure that the machine with system UUID system-n202 is powered off, then remove the entry of db-0 from the group's record."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE EvidenceMissing — db-0 may still be running on n202 (a different machine now has that name).
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (a different machine now has that name).
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still run on n202 (another machine now). Another machine has the name n202 now, and speaks for itself only. Make sure that the one with system uuid system-n202 is off, and take the entry of db-0 out of the group's record."
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (a different machine now has that name). A different machine now has the name n202 and cannot report on the old one. Make sure that the machine with system UUID system-n202 is powered off, then remove the entry of db-0 from the group's record."
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
@@ -19,5 +19,5 @@ votes:
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start of exporter: MachineReplaced — n202 is claimed, and nothing is started there: another machine has its name than when it was claimed"
+  - "Start of exporter: MachineReplaced — The group has claimed n202 but cannot start a pod there. A different machine has taken the name n202 since the node was claimed."
 look again: 15s

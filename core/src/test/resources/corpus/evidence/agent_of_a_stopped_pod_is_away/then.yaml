@@ -1,20 +1,20 @@
 steps:
   - delete db-0 with grace 0: StopProof
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources: []
 conditions:
-  Ready: FALSE Waiting — waits for the next pod of StatefulSet db
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Waiting — waits for the next pod of StatefulSet db
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Waiting — The group is waiting for StatefulSet db to create its next pod.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Waiting — The group is waiting for StatefulSet db to create its next pod.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it; or see to the agent on n202: kubectl get pods -A -o wide -l app.kubernetes.io/name=quorate,app.kubernetes.io/component=agent"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node. Or repair the agent on n202. To find its pod, run `kubectl get pods -A -o wide -l app.kubernetes.io/name=quorate,app.kubernetes.io/component=agent`."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of main: Waiting — waits for the next pod of StatefulSet db"
+  - "Start of main: Waiting — The group is waiting for StatefulSet db to create its next pod."
 look again: 15s

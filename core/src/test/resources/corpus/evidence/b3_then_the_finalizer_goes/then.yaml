@@ -1,21 +1,21 @@
 steps:
   - take the finalizer off db-0: OutOfService
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
 active: "nowhere, epoch 1"
 resources: []
 conditions:
-  Ready: FALSE Waiting — waits for the next pod of StatefulSet db
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
-  Active: FALSE Waiting — waits for the next pod of StatefulSet db
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Waiting — The group is waiting for StatefulSet db to create its next pod.
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: FALSE Waiting — The group is waiting for StatefulSet db to create its next pod.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of main: Waiting — waits for the next pod of StatefulSet db"
-  - "Start on n202: NodeSilent — Lease silent; boot id boot-1"
+  - "Start of main: Waiting — The group is waiting for StatefulSet db to create its next pod."
+  - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 look again: 15s

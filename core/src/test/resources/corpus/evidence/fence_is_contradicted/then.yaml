@@ -1,23 +1,23 @@
 steps: []
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still run on n202 (Lease silent). Fence fence-n202 contradicted. Switch n202 off, make sure that it is off, then: kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute, or: kubectl quorate confirm-stopped n202 --boot-id boot-1"
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
-  Active: FALSE EvidenceMissing — db-0 may still run on n202 (Lease silent).
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (Lease silent).
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (no heartbeats). The state of NodeFence fence-n202 is contradicted. Power off n202. Make sure that the machine is off, then run `kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats). The group does not start again until the stop is proven; the next owner is n208.
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still run on n202 (Lease silent). Fence fence-n202 contradicted. Switch n202 off, make sure that it is off, then: kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute, or: kubectl quorate confirm-stopped n202 --boot-id boot-1"
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (no heartbeats). The state of NodeFence fence-n202 is contradicted. Power off n202. Make sure that the machine is off, then run `kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: EvidenceMissing — db-0 on n202 is not proven stopped"
-  - "Start on n202: NodeSilent — Lease silent; boot id boot-1"
+  - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
+  - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 look again: 15s

@@ -1,23 +1,23 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 Stopping"
 conditions:
-  Ready: FALSE Stopping — db-0 on n202 is being stopped
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Stopping — db-0 on n202 is being stopped
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (online).
+  Ready: FALSE Stopping — db-0 on n202 is being stopped.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Stopping — db-0 on n202 is being stopped.
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (online).
   Suspended: FALSE Quorate
-  Stalled: FALSE NoPersonNeeded
+  Stalled: FALSE NoPersonNeeded — Fencing of n202 is in progress (see NodeFence fence-n202). No action is needed.
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "counted, IMPOSSIBLE Fenced — a fence of its present boot stands (fence-n202); it serves after its next boot"
+  n202: "counted, IMPOSSIBLE Fenced — Node n202 has a fence for its current boot (fence-n202). It becomes eligible again after a reboot."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: EvidenceMissing — db-0 on n202 is not proven stopped"
-  - "Start on n202: Fenced — a fence of its present boot stands (fence-n202); it serves after its next boot"
+  - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
+  - "Start on n202: Fenced — Node n202 has a fence for its current boot (fence-n202). It becomes eligible again after a reboot."
 look again: 15s

@@ -1,18 +1,18 @@
 steps:
-  - write group record: "Contradicted: db-0 on n202 was recorded as stopped, and may run"
+  - write group record: "Contradicted: db-0 on n202 had been recorded as stopped but may still be running. New proof of the stop is needed."
     epoch: 1
     owners: "n202, n208, n214"
     claim: released n202 in boot-1 because NodeSilent
     instances:
       - "db-0 on n202, epoch 1, stopping in boot-1"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources: []
 conditions:
-  Ready: FALSE Waiting — waits for the next pod of StatefulSet db
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Waiting — waits for the next pod of StatefulSet db
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Waiting — The group is waiting for StatefulSet db to create its next pod.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Waiting — The group is waiting for StatefulSet db to create its next pod.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -21,5 +21,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of main: Waiting — waits for the next pod of StatefulSet db"
+  - "Start of main: Waiting — The group is waiting for StatefulSet db to create its next pod."
 look again: 15s

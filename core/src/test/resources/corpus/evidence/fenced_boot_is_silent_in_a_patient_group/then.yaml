@@ -1,29 +1,29 @@
 steps:
-  - write group record: "Evidence: db-0 on n202 has stopped (NodeFenced)"
+  - write group record: "Evidence: db-0 on n202 is proven stopped (evidence: NodeFenced)."
     epoch: 1
     owners: "n202, n208, n214"
     claim: released n202 in boot-1 because Relocation
     instances:
       - "db-0 on n202, epoch 1, stopped by NodeFenced of fence-n202"
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (not Ready, for less than the grace period)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (not Ready, within the grace period)."
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE EvidenceMissing — db-0 may still run on n202 (not Ready, for less than the grace period)."
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (not Ready, for less than the grace period)"
-  Active: "FALSE EvidenceMissing — db-0 may still run on n202 (not Ready, for less than the grace period)."
-  Exclusive: "FALSE EvidenceMissing — db-0 may still run on n202 (not Ready, for less than the grace period)."
+  Ready: "FALSE EvidenceMissing — db-0 may still be running on n202 (not Ready, within the grace period). The group does not start again until the stop is proven; the next owner is n208. Fencing of n202 is in progress (see NodeFence fence-n202). No action is needed."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (not Ready, within the grace period)."
+  Active: "FALSE EvidenceMissing — db-0 may still be running on n202 (not Ready, within the grace period). The group does not start again until the stop is proven; the next owner is n208. Fencing of n202 is in progress (see NodeFence fence-n202). No action is needed."
+  Exclusive: "FALSE EvidenceMissing — db-0 may still be running on n202 (not Ready, within the grace period)."
   Suspended: FALSE Quorate
-  Stalled: FALSE NoPersonNeeded
+  Stalled: FALSE NoPersonNeeded — Fencing of n202 is in progress (see NodeFence fence-n202). No action is needed.
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "missing, IMPOSSIBLE NotReady — not Ready, for less than the grace period; boot id boot-1"
+  n202: "missing, IMPOSSIBLE NotReady — Node n202 is not Ready, but its grace period has not expired yet. Its boot ID is boot-1."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: EvidenceMissing — db-0 on n202 is not proven stopped"
-  - "Start on n202: NotReady — not Ready, for less than the grace period; boot id boot-1"
+  - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
+  - "Start on n202: NotReady — Node n202 is not Ready, but its grace period has not expired yet. Its boot ID is boot-1."
 look again: 15s

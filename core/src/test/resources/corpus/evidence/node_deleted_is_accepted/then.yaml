@@ -1,29 +1,29 @@
 steps:
-  - write group record: "Evidence: db-0 on n202 has stopped (NodeDeleted)"
+  - write group record: "Evidence: db-0 on n202 is proven stopped (evidence: NodeDeleted)."
     epoch: 1
     owners: "n202, n208, n214"
     claim: released n202 in boot-1 because NodeSilent
     instances:
       - "db-0 on n202, epoch 1, stopped by NodeDeleted of n202"
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (no such node)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no Node object)."
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: FALSE EvidenceMissing — db-0 may still run on n202 (no such node).
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (no such node)"
-  Active: FALSE EvidenceMissing — db-0 may still run on n202 (no such node).
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (no such node).
+  Ready: FALSE EvidenceMissing — db-0 may still be running on n202 (no Node object). The group does not start again until the stop is proven; the next owner is n208.
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no Node object)."
+  Active: FALSE EvidenceMissing — db-0 may still be running on n202 (no Node object). The group does not start again until the stop is proven; the next owner is n208.
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no Node object).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "missing, IMPOSSIBLE NodeMissing — no such node"
+  n202: "missing, IMPOSSIBLE NodeMissing — Node n202 does not exist."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeDeleted"
 not done:
-  - "Start: EvidenceMissing — db-0 on n202 is not proven stopped"
-  - "Start on n202: NodeMissing — no such node"
+  - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
+  - "Start on n202: NodeMissing — Node n202 does not exist."
 look again: 15s

@@ -1,22 +1,22 @@
 steps: []
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (no such node)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no Node object)."
 active: "n202, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still run on n202 (no such node). There is no Node object n202 any more: bring that machine back under its name; its kubelet then tells that the pod has stopped; or make sure that it is off, then: kubectl quorate confirm-stopped n202 --boot-id boot-1"
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (no such node)"
-  Active: UNKNOWN NodeSilent — n202 sends no heartbeats
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (no such node).
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (no Node object). There is no Node object n202 any more. Bring that machine back under the same name, so that its kubelet can report that the pod has stopped. Or make sure that the machine is powered off, then run `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no Node object)."
+  Active: UNKNOWN NodeSilent — Node n202 does not exist.
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no Node object).
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still run on n202 (no such node). There is no Node object n202 any more: bring that machine back under its name; its kubelet then tells that the pod has stopped; or make sure that it is off, then: kubectl quorate confirm-stopped n202 --boot-id boot-1"
-  ReadyToFailOver: FALSE NoMargin — the loss of n208 or n214 would cost the quorum
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (no Node object). There is no Node object n202 any more. Bring that machine back under the same name, so that its kubelet can report that the pod has stopped. Or make sure that the machine is powered off, then run `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
+  ReadyToFailOver: FALSE NoMargin — The group would lose quorum if n208 or n214 failed.
 votes:
-  n202: "missing, IMPOSSIBLE NodeMissing — no such node"
+  n202: "missing, IMPOSSIBLE NodeMissing — Node n202 does not exist."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Failover from n202: EvidenceMissing — There is no Node object n202 any more: bring that machine back under its name; its kubelet then tells that the pod has stopped; or make sure that it is off, then: kubectl quorate confirm-stopped n202 --boot-id boot-1"
+  - "Failover from n202: EvidenceMissing — There is no Node object n202 any more. Bring that machine back under the same name, so that its kubelet can report that the pod has stopped. Or make sure that the machine is powered off, then run `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
 look again: 15s

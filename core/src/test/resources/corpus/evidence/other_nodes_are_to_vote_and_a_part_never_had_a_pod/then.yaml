@@ -1,5 +1,5 @@
 steps:
-  - write group record: "Adopt: n202 under epoch 2 (VotersChanged)"
+  - write group record: "Adopt: Claiming n202 without a restart under epoch 2 because the set of voting nodes has changed (VotersChanged)."
     epoch: 2
     owners: "n202, n208, n214"
     claim: held n202 in boot-1 because VotersChanged
@@ -8,22 +8,22 @@ steps:
     votes: "halt [db-0]"
     history:
       - 2 Adopt from n202 to n202 because VotersChanged
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "db: db-0 Ready"
 conditions:
-  Ready: "FALSE PodRefused — the next pod of Deployment exporter is refused; it comes once that is mended: exceeded quota"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE PodRefused — the next pod of Deployment exporter is refused; it comes once that is mended: exceeded quota"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE PodRefused — The API server rejects the next pod of Deployment exporter (exceeded quota). Fix the cause; the pod is then created automatically.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE PodRefused — The API server rejects the next pod of Deployment exporter (exceeded quota). Fix the cause; the pod is then created automatically.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
-  Stalled: "TRUE PodRefused — the next pod of Deployment exporter is refused; it comes once that is mended: exceeded quota"
-  ReadyToFailOver: "TRUE SuccessorReady — next: n208, once n202 has lost its votes; if only the API server does not reach it, once a person has switched it off"
+  Stalled: TRUE PodRefused — The API server rejects the next pod of Deployment exporter (exceeded quota). Fix the cause; the pod is then created automatically.
+  ReadyToFailOver: "TRUE SuccessorReady — If n202 fails, the group starts on n208 once n202 has lost its votes. If the node only loses its connection to the API server, the group fails over once an administrator has powered it off."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of exporter: PodRefused — the next pod of Deployment exporter is refused; it comes once that is mended: exceeded quota"
+  - "Start of exporter: PodRefused — The API server rejects the next pod of Deployment exporter (exceeded quota). Fix the cause; the pod is then created automatically."
 look again: 15s

@@ -1,23 +1,23 @@
 steps:
-  - write group record: "WithoutVotes: it runs without votes of its nodes: the agent of its own does not halt it any more"
+  - write group record: "WithoutVotes: The group now runs without self-fencing because the agent on its node no longer guards its pods."
     epoch: 1
     owners: "n202, n208, n214"
     claim: held n202 in boot-1 because FirstEligibleOwner
     instances:
       - "db-0 on n202, epoch 1, admitted"
     votes: withdrawn
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — active on n202 under epoch 1
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: TRUE InstancesReady — db-0 is ready on n202
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Active — The group is active on n202 under epoch 1.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "TRUE SuccessorReady — next: n208, once n202 has lost its votes; if only the API server does not reach it, once a person has switched it off"
+  ReadyToFailOver: "TRUE SuccessorReady — If n202 fails, the group starts on n208 once n202 has lost its votes. If the node only loses its connection to the API server, the group fails over once an administrator has powered it off."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"

@@ -1,20 +1,20 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n208, epoch 6"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — active on n208 under epoch 6
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "TRUE InstancesReady — db-0 is ready on n208; Failback to n202: n202 was lost 3 times since 2026-11-23T11:20:00Z; other owners come first until 2026-11-23T12:03:00Z"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Active — The group is active on n208 under epoch 6.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "TRUE InstancesReady — db-0 is ready on n208. Failback to n202 is on hold. Node n202 has failed 3 times since 2026-11-23T11:20:00Z, so other owners are preferred until 2026-11-23T12:03:00Z."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n208 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n208 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
-  n202: "counted, READY Flapping — n202 was lost 3 times since 2026-11-23T11:20:00Z; other owners come first until 2026-11-23T12:03:00Z"
+  n202: "counted, READY Flapping — Node n202 has failed 3 times since 2026-11-23T11:20:00Z, so other owners are preferred until 2026-11-23T12:03:00Z."
   n208: "counted, ACTIVE Claimed"
   n214: "counted, READY Eligible"
 not done:
-  - "Failback to n202: Flapping — n202 was lost 3 times since 2026-11-23T11:20:00Z; other owners come first until 2026-11-23T12:03:00Z"
+  - "Failback to n202: Flapping — Node n202 has failed 3 times since 2026-11-23T11:20:00Z, so other owners are preferred until 2026-11-23T12:03:00Z."
 look again: 180s

@@ -1,20 +1,20 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n208, epoch 2"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — active on n208 under epoch 2
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: TRUE InstancesReady — db-0 is ready on n208
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Active — The group is active on n208 under epoch 2.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: TRUE InstancesReady — db-0 is ready on n208.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n208 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n208 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, ACTIVE Claimed"
   n214: "counted, READY Eligible"
 not done:
-  - "Failback to n202: LessPreferred — the group would start on an owner that keeps more of the preferred constraints"
+  - "Failback to n202: LessPreferred — The group would start on a different owner, which satisfies more of the preferred constraints."
 look again: on the next event

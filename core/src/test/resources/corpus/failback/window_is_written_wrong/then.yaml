@@ -1,16 +1,16 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n208, epoch 2"
 resources:
   - "main: db-0 Ready"
 conditions:
   Ready: "FALSE InvalidWindow — spec.failback.window.schedule \"at night\" is no cron schedule: write five fields like 0 2 * * 6"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "TRUE InstancesReady — db-0 is ready on n208; Failback to n202: spec.failback.window.schedule \"at night\" is no cron schedule: write five fields like 0 2 * * 6"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "TRUE InstancesReady — db-0 is ready on n208. Failback to n202 is on hold. spec.failback.window.schedule \"at night\" is no cron schedule: write five fields like 0 2 * * 6"
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: "TRUE InvalidWindow — spec.failback.window.schedule \"at night\" is no cron schedule: write five fields like 0 2 * * 6"
-  ReadyToFailOver: "FALSE NoFencing — if n208 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n208 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, ACTIVE Claimed"

@@ -1,5 +1,5 @@
 steps:
-  - write group record: "Released: the claim on n202 ends, StartTimeout"
+  - write group record: "Released: The group released its claim on n202 because a pod did not become ready in time on n202 (StartTimeout)."
     epoch: 1
     owners: "n202, n208, n214"
     claim: released n202 in boot-1 because StartTimeout
@@ -7,18 +7,18 @@ steps:
       - "db-0 on n202, epoch 1, admitted"
     avoided:
       - "n202 until 2026-11-23T12:05:00Z, StartTimeout: db-0 was not ready in time, ImagePullBackOff of container db"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Starting — ImagePullBackOff of container db"
 conditions:
-  Ready: "FALSE Starting — db-0 starts on n202: ImagePullBackOff of container db"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE Starting — db-0 starts on n202: ImagePullBackOff of container db"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Starting — db-0 is starting on n202 (ImagePullBackOff of container db).
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — db-0 is starting on n202 (ImagePullBackOff of container db).
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"

@@ -1,26 +1,26 @@
 steps:
-  - delete db-0: NodeSilent
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
+  - delete db-0: "NodeSilent: the group has released its claim on n202"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: FALSE EvidenceMissing — db-0 may still run on n202 (Lease silent).
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
-  Active: FALSE EvidenceMissing — db-0 may still run on n202 (Lease silent).
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (Lease silent).
+  Ready: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
-  n208: "counted, DELAYED NotSchedulable — taint storage=resync:NoSchedule is not tolerated"
-  n214: "counted, IMPOSSIBLE Cordoned — cordoned: votes, but is not made active"
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  n208: "counted, DELAYED NotSchedulable — The group's pods cannot be scheduled on n208 (taint storage=resync:NoSchedule is not tolerated)."
+  n214: "counted, IMPOSSIBLE Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: EvidenceMissing — db-0 on n202 is not proven stopped"
-  - "Start on n202: NodeSilent — Lease silent; boot id boot-1"
-  - "Start on n208: NotSchedulable — taint storage=resync:NoSchedule is not tolerated"
-  - "Start on n214: Cordoned — cordoned: votes, but is not made active"
+  - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
+  - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  - "Start on n208: NotSchedulable — The group's pods cannot be scheduled on n208 (taint storage=resync:NoSchedule is not tolerated)."
+  - "Start on n214: Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 look again: 15s

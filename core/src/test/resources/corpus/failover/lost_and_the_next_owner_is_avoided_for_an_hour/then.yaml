@@ -1,22 +1,22 @@
 steps: []
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
 active: "n202, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE NoEligibleOwner — n202 is lost, and the group cannot start elsewhere: no owner can take over: n202 (Lease silent; boot id boot-1), n208 (3 failures of main; avoided until 2026-11-23T13:00:00Z), n214 (cordoned: votes, but is not made active)"
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
-  Active: "UNKNOWN NodeSilent — n202 sends no heartbeats; no owner can take over: n202 (Lease silent; boot id boot-1), n208 (3 failures of main; avoided until 2026-11-23T13:00:00Z), n214 (cordoned: votes, but is not made active)"
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (Lease silent).
+  Ready: "FALSE NoEligibleOwner — Node n202 has failed, and the group cannot start elsewhere. No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 is avoided until 2026-11-23T13:00:00Z (3 failures of main). Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: "UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 is avoided until 2026-11-23T13:00:00Z (3 failures of main). Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
   Suspended: FALSE Quorate
-  Stalled: "TRUE NoEligibleOwner — n202 is lost, and the group cannot start elsewhere: no owner can take over: n202 (Lease silent; boot id boot-1), n208 (3 failures of main; avoided until 2026-11-23T13:00:00Z), n214 (cordoned: votes, but is not made active)"
-  ReadyToFailOver: FALSE NoMargin — the loss of n208 or n214 would cost the quorum
+  Stalled: "TRUE NoEligibleOwner — Node n202 has failed, and the group cannot start elsewhere. No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 is avoided until 2026-11-23T13:00:00Z (3 failures of main). Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+  ReadyToFailOver: FALSE NoMargin — The group would lose quorum if n208 or n214 failed.
 votes:
-  n202: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
-  n208: "counted, IMPOSSIBLE Avoided — 3 failures of main; avoided until 2026-11-23T13:00:00Z"
-  n214: "counted, IMPOSSIBLE Cordoned — cordoned: votes, but is not made active"
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  n208: "counted, IMPOSSIBLE Avoided — Node n208 is avoided until 2026-11-23T13:00:00Z (3 failures of main)."
+  n214: "counted, IMPOSSIBLE Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Failover from n202: NoEligibleOwner — no owner can take over: n202 (Lease silent; boot id boot-1), n208 (3 failures of main; avoided until 2026-11-23T13:00:00Z), n214 (cordoned: votes, but is not made active)"
+  - "Failover from n202: NoEligibleOwner — No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 is avoided until 2026-11-23T13:00:00Z (3 failures of main). Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 look again: 15s

@@ -1,22 +1,22 @@
 steps: []
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
 active: "n202, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE NoController — n202 is lost, and the group cannot start elsewhere: no controller would recreate the pod: run it under a StatefulSet, Deployment or Job"
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
-  Active: "UNKNOWN NodeSilent — n202 sends no heartbeats; no controller would recreate the pod: run it under a StatefulSet, Deployment or Job"
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (Lease silent).
+  Ready: "FALSE NoController — Node n202 has failed, and the group cannot start elsewhere. No controller would recreate the pod. Run it under a StatefulSet, Deployment or Job."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: "UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). No controller would recreate the pod. Run it under a StatefulSet, Deployment or Job."
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
   Suspended: FALSE Quorate
-  Stalled: "TRUE NoController — n202 is lost, and the group cannot start elsewhere: no controller would recreate the pod: run it under a StatefulSet, Deployment or Job"
-  ReadyToFailOver: FALSE NoMargin — the loss of n208 or n214 would cost the quorum
+  Stalled: "TRUE NoController — Node n202 has failed, and the group cannot start elsewhere. No controller would recreate the pod. Run it under a StatefulSet, Deployment or Job."
+  ReadyToFailOver: FALSE NoMargin — The group would lose quorum if n208 or n214 failed.
 votes:
-  n202: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Failover from n202: NoController — no controller would recreate the pod: run it under a StatefulSet, Deployment or Job"
+  - "Failover from n202: NoController — No controller would recreate the pod. Run it under a StatefulSet, Deployment or Job."
 look again: 15s

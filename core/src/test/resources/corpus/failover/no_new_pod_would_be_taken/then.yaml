@@ -1,16 +1,16 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — active on n202 under epoch 1
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: TRUE InstancesReady — db-0 is ready on n202
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Active — The group is active on n202 under epoch 1.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE PodRefused — if n202 were lost, the next pod would be refused: failed calling webhook t08.example.com"
+  ReadyToFailOver: "FALSE PodRefused — If n202 failed, the API server would reject the replacement pod: failed calling webhook t08.example.com"
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"

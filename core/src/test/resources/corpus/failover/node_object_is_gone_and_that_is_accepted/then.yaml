@@ -1,24 +1,24 @@
 steps:
-  - write group record: "Released: the claim on n202 ends, NodeMissing"
+  - write group record: "Released: The group released its claim on n202 because the Node object n202 was deleted (NodeMissing)."
     epoch: 1
     owners: "n202, n208, n214"
     claim: released n202 in boot-1 because NodeMissing
     instances:
       - "db-0 on n202, epoch 1, admitted"
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (no such node)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no Node object)."
 active: "n202, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: FALSE NodeSilent — n202 sends no heartbeats
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (no such node)"
-  Active: UNKNOWN NodeSilent — n202 sends no heartbeats
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (no such node).
+  Ready: FALSE NodeSilent — Node n202 does not exist.
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no Node object)."
+  Active: UNKNOWN NodeSilent — Node n202 does not exist.
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no Node object).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NoMargin — the loss of n208 or n214 would cost the quorum
+  ReadyToFailOver: FALSE NoMargin — The group would lose quorum if n208 or n214 failed.
 votes:
-  n202: "missing, IMPOSSIBLE NodeMissing — no such node"
+  n202: "missing, IMPOSSIBLE NodeMissing — Node n202 does not exist."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 in doubt:

@@ -1,20 +1,20 @@
 steps: []
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (not Ready)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (not Ready)."
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Starting"
 conditions:
-  Ready: "FALSE InstanceNotReady — db-0 on n202 is not ready; n202 is not Ready, and nothing can fence it: look at its kubelet, or switch n202 off"
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (not Ready)"
-  Active: "FALSE InstanceNotReady — db-0 on n202 is not ready; n202 is not Ready, and nothing can fence it: look at its kubelet, or switch n202 off"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE InstanceNotReady — db-0 on n202 is not ready. Node n202 is not Ready and cannot be fenced. Check its kubelet, or power off n202."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (not Ready)."
+  Active: "FALSE InstanceNotReady — db-0 on n202 is not ready. Node n202 is not Ready and cannot be fenced. Check its kubelet, or power off n202."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NoMargin — the loss of n208 or n214 would cost the quorum
+  ReadyToFailOver: FALSE NoMargin — The group would lose quorum if n208 or n214 failed.
 votes:
-  n202: "missing, IMPOSSIBLE NotReady — not Ready; boot id boot-1"
+  n202: "missing, IMPOSSIBLE NotReady — Node n202 is not Ready. Its boot ID is boot-1."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Failover from n202: EvidenceMissing — n202 is not Ready, and nothing can fence it: look at its kubelet, or switch n202 off"
+  - "Failover from n202: EvidenceMissing — Node n202 is not Ready and cannot be fenced. Check its kubelet, or power off n202."
 look again: 15s

@@ -1,16 +1,16 @@
 steps: []
-verdict: "YES — 2 of 2 owners online, 1 needed"
+verdict: YES — The group has 2 of 2 owners online and needs 1.
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — active on n202 under epoch 1
-  Quorate: "TRUE AtLeastOne — 2 of 2 owners online, 1 needed"
-  Active: TRUE InstancesReady — db-0 is ready on n202
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Active — The group is active on n202 under epoch 1.
+  Quorate: TRUE AtLeastOne — The group has 2 of 2 owners online and needs 1.
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it; or list a third node: then agents can prove it"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node. Or add a third node to spec.nodes, so that the agents can prove the stop."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"

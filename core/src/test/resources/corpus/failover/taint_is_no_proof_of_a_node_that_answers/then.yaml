@@ -1,23 +1,23 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 Stopping"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still run on n202 (online). The pod has not stopped although n202 responds: check its kubelet and volumes, or switch n202 off."
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE EvidenceMissing — db-0 may still run on n202 (online).
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (online).
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (online). The pod has not stopped although n202 responds. Check the node's kubelet and volumes, or power off n202."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE EvidenceMissing — db-0 may still be running on n202 (online). The group does not start again until the stop is proven; the next owner is n208.
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (online).
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still run on n202 (online). The pod has not stopped although n202 responds: check its kubelet and volumes, or switch n202 off."
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (online). The pod has not stopped although n202 responds. Check the node's kubelet and volumes, or power off n202."
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "counted, IMPOSSIBLE OutOfService — carries the taint node.kubernetes.io/out-of-service; remove it once the node serves again"
+  n202: "counted, IMPOSSIBLE OutOfService — Node n202 has the taint node.kubernetes.io/out-of-service. Remove the taint once the node is healthy again."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 in doubt:
   - "db-0 on n202, settled by StopProof, OutOfService"
 not done:
-  - "Start: EvidenceMissing — db-0 on n202 is not proven stopped"
-  - "Start on n202: OutOfService — carries the taint node.kubernetes.io/out-of-service; remove it once the node serves again"
+  - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
+  - "Start on n202: OutOfService — Node n202 has the taint node.kubernetes.io/out-of-service. Remove the taint once the node is healthy again."
 look again: 15s

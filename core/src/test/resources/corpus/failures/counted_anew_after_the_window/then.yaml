@@ -1,5 +1,5 @@
 steps:
-  - write group record: "ApplicationFailed: 1 failure of main since 2026-11-23T12:00:00Z"
+  - write group record: "ApplicationFailed: Resource main has failed 1 time on n202 since 2026-11-23T12:00:00Z."
     epoch: 1
     owners: "n202, n208, n214"
     claim: held n202 in boot-1 because FirstEligibleOwner
@@ -7,18 +7,18 @@ steps:
       - "db-0 on n202, epoch 1, admitted"
     failures:
       - "main on n202: 1 since 2026-11-23T12:00:00Z"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Starting"
 conditions:
-  Ready: "FALSE InstanceNotReady — db-0 on n202 is not ready; it stays there: a Relocation moves it, or spec.failover.notReadyFor"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE InstanceNotReady — db-0 on n202 is not ready; it stays there: a Relocation moves it, or spec.failover.notReadyFor"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE InstanceNotReady — db-0 on n202 is not ready. The pod stays on this node. To move it, create a Relocation or set spec.failover.notReadyFor."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE InstanceNotReady — db-0 on n202 is not ready. The pod stays on this node. To move it, create a Relocation or set spec.failover.notReadyFor."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"

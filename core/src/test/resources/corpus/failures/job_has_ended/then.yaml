@@ -1,15 +1,15 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources: []
 conditions:
   Ready: "TRUE NothingToRun — Job report has ended: Complete"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
   Active: "FALSE NothingToRun — Job report has ended: Complete"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NothingToRun — if n202 were lost, the group could not start: Job report has ended: Complete"
+  ReadyToFailOver: "FALSE NothingToRun — If n202 failed, the group could not start elsewhere. Job report has ended: Complete"
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"

@@ -1,17 +1,17 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "db: db-0 Ready"
   - "backup: backup-29 Starting — 0/9 nodes are available: Insufficient memory"
 conditions:
-  Ready: "FALSE Starting — backup-29 starts on n202: 0/9 nodes are available: Insufficient memory"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE Starting — backup-29 starts on n202: 0/9 nodes are available: Insufficient memory"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE Starting — backup-29 is starting on n202 (0/9 nodes are available: Insufficient memory)."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE Starting — backup-29 is starting on n202 (0/9 nodes are available: Insufficient memory)."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"

@@ -1,20 +1,20 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Starting — CrashLoopBackOff"
 conditions:
-  Ready: "FALSE InstanceNotReady — db-0 on n202 is not ready: CrashLoopBackOff; not moved: spec.failover.applicationFailures sets no limit; it stays there: a Relocation moves it, or spec.failover.notReadyFor"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE InstanceNotReady — db-0 on n202 is not ready: CrashLoopBackOff; not moved: spec.failover.applicationFailures sets no limit; it stays there: a Relocation moves it, or spec.failover.notReadyFor"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE InstanceNotReady — db-0 on n202 is not ready (CrashLoopBackOff). The group is not moved. spec.failover.applicationFailures sets no limit on failures. The pod stays on this node. To move it, create a Relocation or set spec.failover.notReadyFor."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE InstanceNotReady — db-0 on n202 is not ready (CrashLoopBackOff). The group is not moved. spec.failover.applicationFailures sets no limit on failures. The pod stays on this node. To move it, create a Relocation or set spec.failover.notReadyFor."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Move (ApplicationFailures): NoLimit — spec.failover.applicationFailures sets no limit"
+  - "Move (ApplicationFailures): NoLimit — spec.failover.applicationFailures sets no limit on failures."
 look again: 15s

@@ -1,20 +1,20 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Starting"
 conditions:
-  Ready: "FALSE InstanceNotReady — db-0 on n202 is not ready; not moved: no owner can take over: n208 (cordoned: votes, but is not made active), n214 (cordoned: votes, but is not made active); it stays there: a Relocation moves it, or spec.failover.notReadyFor"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE InstanceNotReady — db-0 on n202 is not ready; not moved: no owner can take over: n208 (cordoned: votes, but is not made active), n214 (cordoned: votes, but is not made active); it stays there: a Relocation moves it, or spec.failover.notReadyFor"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE InstanceNotReady — db-0 on n202 is not ready. The group is not moved. No owner can take over. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there. The pod stays on this node. To move it, create a Relocation or set spec.failover.notReadyFor."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE InstanceNotReady — db-0 on n202 is not ready. The group is not moved. No owner can take over. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there. The pod stays on this node. To move it, create a Relocation or set spec.failover.notReadyFor."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoSuccessor — if n202 were lost, nobody could follow: n208 (cordoned: votes, but is not made active), n214 (cordoned: votes, but is not made active)"
+  ReadyToFailOver: "FALSE NoSuccessor — If n202 failed, no other owner could take over. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 votes:
   n202: "counted, ACTIVE Claimed"
-  n208: "counted, IMPOSSIBLE Cordoned — cordoned: votes, but is not made active"
-  n214: "counted, IMPOSSIBLE Cordoned — cordoned: votes, but is not made active"
+  n208: "counted, IMPOSSIBLE Cordoned — Node n208 is cordoned: it counts toward quorum, but the group does not start there."
+  n214: "counted, IMPOSSIBLE Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 not done:
-  - "Move (ApplicationFailures): NoEligibleOwner — no owner can take over: n208 (cordoned: votes, but is not made active), n214 (cordoned: votes, but is not made active)"
+  - "Move (ApplicationFailures): NoEligibleOwner — No owner can take over. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 look again: 15s

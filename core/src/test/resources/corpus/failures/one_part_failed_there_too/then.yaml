@@ -1,20 +1,20 @@
 steps: []
-verdict: "YES — 3 of 3 votes, 2 needed (the control plane votes as witness)"
+verdict: YES — The group has 3 of 3 votes and needs 2 (the control plane votes as a witness).
 active: "n202, epoch 2"
 resources:
   - "db: db-0 Ready"
   - "exporter: exporter-0 Starting — ErrImagePull"
 conditions:
-  Ready: "FALSE AllOwnersAvoided — n202: has not come up there; n208: has not come up there; see the pod's log and events, and fix what fails there; then create a Relocation with spec.to to start on a node at once"
-  Quorate: "TRUE Majority — 3 of 3 votes, 2 needed (the control plane votes as witness)"
-  Active: "FALSE Starting — exporter-0 starts on n202: ErrImagePull; not moved: the group failed on n208 and left it at 2026-11-23T11:49:00Z; not tried again before 2026-11-23T12:49:00Z while another owner can serve"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE AllOwnersAvoided — The group has failed on every online owner. It did not start successfully on n202. It did not start successfully on n208. Check the pod's logs and events, and fix the cause. Then create a Relocation with spec.to to start on a node immediately."
+  Quorate: TRUE Majority — The group has 3 of 3 votes and needs 2 (the control plane votes as a witness).
+  Active: "FALSE Starting — exporter-0 is starting on n202 (ErrImagePull). The group is not moved. The group failed on n208 and left it at 2026-11-23T11:49:00Z. While another owner is available, it does not try n208 again before 2026-11-23T12:49:00Z."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
-  Stalled: "TRUE AllOwnersAvoided — n202: has not come up there; n208: has not come up there; see the pod's log and events, and fix what fails there; then create a Relocation with spec.to to start on a node at once"
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  Stalled: "TRUE AllOwnersAvoided — The group has failed on every online owner. It did not start successfully on n202. It did not start successfully on n208. Check the pod's logs and events, and fix the cause. Then create a Relocation with spec.to to start on a node immediately."
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
 not done:
-  - "Move (StartTimeout): FailedThere — the group failed on n208 and left it at 2026-11-23T11:49:00Z; not tried again before 2026-11-23T12:49:00Z while another owner can serve"
+  - "Move (StartTimeout): FailedThere — The group failed on n208 and left it at 2026-11-23T11:49:00Z. While another owner is available, it does not try n208 again before 2026-11-23T12:49:00Z."
 look again: 15s

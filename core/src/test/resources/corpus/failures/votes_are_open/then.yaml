@@ -1,5 +1,5 @@
 steps:
-  - write group record: "ApplicationFailed: 3 failures of main since 2026-11-23T11:56:00Z"
+  - write group record: "ApplicationFailed: Resource main has failed 3 times on n202 since 2026-11-23T11:56:00Z."
     epoch: 1
     owners: "n202, n208, n214"
     claim: held n202 in boot-1 because FirstEligibleOwner
@@ -7,22 +7,22 @@ steps:
       - "db-0 on n202, epoch 1, admitted"
     failures:
       - "main on n202: 3 since 2026-11-23T11:56:00Z"
-verdict: "OPEN — 1 of 3 owners online, 2 needed; missing: n208 (not Ready, for less than the grace period), n214 (not Ready, for less than the grace period)"
+verdict: "OPEN — The group has 1 of 3 owners online and needs 2. Missing: n208 (not Ready, within the grace period), n214 (not Ready, within the grace period)."
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Starting"
 conditions:
-  Ready: "FALSE InstanceNotReady — db-0 on n202 is not ready; it stays there: a Relocation moves it, or spec.failover.notReadyFor"
-  Quorate: "UNKNOWN VotesUndecided — 1 of 3 owners online, 2 needed; missing: n208 (not Ready, for less than the grace period), n214 (not Ready, for less than the grace period); nothing is started or stopped until that is decided"
-  Active: "FALSE InstanceNotReady — db-0 on n202 is not ready; it stays there: a Relocation moves it, or spec.failover.notReadyFor"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE InstanceNotReady — db-0 on n202 is not ready. The pod stays on this node. To move it, create a Relocation or set spec.failover.notReadyFor."
+  Quorate: "UNKNOWN VotesUndecided — The group has 1 of 3 owners online and needs 2. Missing: n208 (not Ready, within the grace period), n214 (not Ready, within the grace period). Nothing is started or stopped until it is clear whether the group has quorum."
+  Active: "FALSE InstanceNotReady — db-0 on n202 is not ready. The pod stays on this node. To move it, create a Relocation or set spec.failover.notReadyFor."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE VotesUndecided
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NotQuorate — 1 of 3 owners online, 2 needed; missing: n208 (not Ready, for less than the grace period), n214 (not Ready, for less than the grace period)"
+  ReadyToFailOver: "FALSE NotQuorate — The group has 1 of 3 owners online and needs 2. Missing: n208 (not Ready, within the grace period), n214 (not Ready, within the grace period)."
 votes:
   n202: "counted, ACTIVE Claimed"
-  n208: "missing, IMPOSSIBLE NotReady — not Ready, for less than the grace period; boot id boot-1"
-  n214: "missing, IMPOSSIBLE NotReady — not Ready, for less than the grace period; boot id boot-1"
+  n208: "missing, IMPOSSIBLE NotReady — Node n208 is not Ready, but its grace period has not expired yet. Its boot ID is boot-1."
+  n214: "missing, IMPOSSIBLE NotReady — Node n214 is not Ready, but its grace period has not expired yet. Its boot ID is boot-1."
 not done:
-  - "Start: Waiting — waits for quorum: 1 of 3 owners online, 2 needed; missing: n208 (not Ready, for less than the grace period), n214 (not Ready, for less than the grace period)"
+  - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n208 (not Ready, within the grace period), n214 (not Ready, within the grace period)."
 look again: 15s

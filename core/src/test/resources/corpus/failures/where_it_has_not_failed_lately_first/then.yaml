@@ -1,19 +1,19 @@
 steps:
-  - write node record n208: room for epoch 3
+  - write node record n208: reserving capacity for epoch 3
     is: up in boot-1
     groups:
       - shop/orders-db
     allocations:
       - shop/orders-db epoch 3
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 2"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: FALSE Starting — db-0 is being let through
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Starting — db-0 is being let through
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Starting — db-0 is being released from the scheduling gate.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — db-0 is being released from the scheduling gate.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -22,5 +22,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start on n202: FailedThere — the group failed on n202 and left it at 2026-11-23T11:30:00Z; not tried again before 2026-11-23T12:30:00Z while another owner can serve"
+  - "Start on n202: FailedThere — The group failed on n202 and left it at 2026-11-23T11:30:00Z. While another owner is available, it does not try n202 again before 2026-11-23T12:30:00Z."
 look again: 15s

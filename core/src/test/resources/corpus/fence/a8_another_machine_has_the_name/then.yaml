@@ -1,3 +1,3 @@
 attempts: []
 verdict: NodeReturned
-says: another machine has the node's name; make sure that the one with the system uuid of this fence is off
+says: A different machine now has the node's name. Make sure that the machine with the system UUID in this NodeFence is powered off.

@@ -1,4 +1,4 @@
 attempts:
-  - "ipmi 1 Failed — another machine has the node's name by now: which one was switched off is not known"
+  - "ipmi 1 Failed — A different machine now has the node's name, so it is unknown which one was powered off."
 verdict: NodeReturned
-says: another machine has the node's name; make sure that the one with the system uuid of this fence is off
+says: A different machine now has the node's name. Make sure that the machine with the system UUID in this NodeFence is powered off.

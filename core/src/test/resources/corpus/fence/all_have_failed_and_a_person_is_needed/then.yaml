@@ -3,4 +3,4 @@ attempts:
   - ipmi 2 Failed — no answer from the BMC
   - pdu 1 Failed — no such outlet
 verdict: MethodsExhausted
-says: "every FencingMethod of the node was tried: ipmi: no answer from the BMC; pdu: no such outlet"
+says: "Every FencingMethod that selects the node has failed: ipmi (no answer from the BMC), pdu (no such outlet)."

@@ -1,3 +1,3 @@
 attempts: []
 verdict: NodeReturned
-says: the node is in another boot than the one asked about; its kubelet proves what stops
+says: "No fence is needed: the node is in a different boot than the one to be fenced, and its kubelet reports which pods have stopped."

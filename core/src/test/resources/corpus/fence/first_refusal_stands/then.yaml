@@ -1,4 +1,4 @@
 attempts:
   - ipmi 1 Running — no webhook
 verdict: not yet
-says: "ipmi, attempt 1: no webhook"
+says: "Fencing the node with ipmi, attempt 1: no webhook"

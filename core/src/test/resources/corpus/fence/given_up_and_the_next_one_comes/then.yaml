@@ -2,4 +2,4 @@ attempts:
   - pdu 1 TimedOut
   - ipmi 1 Running
 verdict: not yet
-says: "ipmi, attempt 1"
+says: "Fencing the node with ipmi, attempt 1."

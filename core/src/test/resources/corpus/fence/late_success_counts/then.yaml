@@ -1,4 +1,4 @@
 attempts:
   - pdu 1 Succeeded
 verdict: MethodSucceeded
-says: pdu has fenced the node
+says: FencingMethod pdu has fenced the node.

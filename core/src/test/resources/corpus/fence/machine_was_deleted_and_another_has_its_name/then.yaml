@@ -1,4 +1,4 @@
 attempts:
   - mdr 1 Succeeded
 verdict: MethodSucceeded
-says: mdr has fenced the node
+says: FencingMethod mdr has fenced the node.

@@ -1,3 +1,3 @@
 attempts: []
 verdict: NodeReturned
-says: the node sends heartbeats; its kubelet proves what stops
+says: "No fence is needed: the node sends heartbeats, and its kubelet reports which pods have stopped."

@@ -1,5 +1,5 @@
 attempts:
-  - gone 1 TimedOut — no answer in time
+  - gone 1 TimedOut — The attempt timed out.
   - ipmi 1 Running
 verdict: not yet
-says: "ipmi, attempt 1"
+says: "Fencing the node with ipmi, attempt 1."

@@ -1,5 +1,5 @@
 attempts:
-  - "ipmi 1 TimedOut — no answer in time: waits for the BMC"
+  - ipmi 1 TimedOut — The attempt timed out (waits for the BMC).
   - ipmi 2 Running
 verdict: not yet
-says: "ipmi, attempt 2"
+says: "Fencing the node with ipmi, attempt 2."

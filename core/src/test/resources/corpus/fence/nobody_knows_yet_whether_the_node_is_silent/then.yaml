@@ -1,3 +1,3 @@
 attempts: []
 verdict: not yet
-says: waits until it shows whether the node is silent
+says: Fencing waits until it is clear whether the node still sends heartbeats.

@@ -1,3 +1,3 @@
 attempts: []
 verdict: MethodsExhausted
-says: no FencingMethod selects the node; create one
+says: No FencingMethod selects the node. Create one.

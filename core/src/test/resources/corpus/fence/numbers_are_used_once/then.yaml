@@ -3,4 +3,4 @@ attempts:
   - pdu 1 Failed
   - ipmi 3 Running
 verdict: "not yet, MethodsRefused"
-says: "ipmi, attempt 3"
+says: "Fencing the node with ipmi, attempt 3."

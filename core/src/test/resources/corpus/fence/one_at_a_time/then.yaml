@@ -1,3 +1,3 @@
 attempts: []
 verdict: not yet
-says: waits until n1.1a2b3c4d is decided
+says: Fencing waits for the result of NodeFence n1.1a2b3c4d.

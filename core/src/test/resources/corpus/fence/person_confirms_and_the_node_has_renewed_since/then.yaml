@@ -1,3 +1,3 @@
 attempts: []
 verdict: Contradicted
-says: "alice says that it has ended, and the node has renewed its Lease since: make sure that the machine is off, and confirm it again"
+says: "alice confirmed that this boot has ended, but the node has renewed its Lease since then. Make sure that the machine is powered off, and confirm it again."

@@ -1,3 +1,3 @@
 attempts: []
 verdict: Contradicted
-says: "alice says that this boot has ended, but the node still sends heartbeats from it: make sure which machine is off, and confirm that"
+says: "alice reported that this boot has ended, but the node still sends heartbeats from the same boot. Check which machine is powered off, and confirm that one."

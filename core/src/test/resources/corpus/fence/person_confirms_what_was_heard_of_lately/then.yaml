@@ -1,3 +1,3 @@
 attempts: []
 verdict: not yet
-says: waits until the node is silent; it has sent heartbeats lately
+says: The node sent heartbeats recently. The confirmation takes effect once they have stopped.

@@ -3,4 +3,4 @@ attempts:
   - ipmi 2 Refused — no webhook
   - pdu 1 Running
 verdict: not yet
-says: "pdu, attempt 1"
+says: "Fencing the node with pdu, attempt 1."

@@ -1,3 +1,3 @@
 attempts: []
 verdict: Attested
-says: by alice
+says: alice confirmed that this boot has ended.

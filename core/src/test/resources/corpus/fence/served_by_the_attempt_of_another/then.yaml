@@ -1,3 +1,3 @@
 attempts: []
 verdict: MethodSucceeded
-says: ipmi has fenced the node
+says: FencingMethod ipmi has fenced the node.

@@ -1,4 +1,4 @@
 attempts:
   - ipmi 1 Succeeded
 verdict: MethodSucceeded
-says: ipmi has fenced the node
+says: FencingMethod ipmi has fenced the node.

@@ -1,4 +1,4 @@
 attempts:
   - ipmi 1 Succeeded
 verdict: Contradicted
-says: "ipmi says that this boot has ended, but the node still sends heartbeats from it: let it succeed only if the node is off, and try it out; a node that is a container keeps its boot id when it starts again"
+says: "FencingMethod ipmi reported that this boot has ended, but the node still sends heartbeats from the same boot. Change the method to succeed only if the node is powered off, and test it. A node that is a container keeps its boot ID when it restarts."

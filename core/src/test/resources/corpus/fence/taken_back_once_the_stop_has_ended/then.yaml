@@ -1,3 +1,3 @@
 attempts: []
 verdict: NodeReturned
-says: no group waits for it any more
+says: No group is waiting for this fence any more.

@@ -1,4 +1,4 @@
 attempts:
   - ipmi 1 Running
 verdict: not yet
-says: "ipmi, attempt 1: waits for the BMC"
+says: "Fencing the node with ipmi, attempt 1: waits for the BMC"

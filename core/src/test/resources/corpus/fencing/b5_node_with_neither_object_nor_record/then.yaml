@@ -1,15 +1,15 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still run on n300 (no such node). Its object is gone without proof (finalizer removed?). There is no Node object n300 any more: bring that machine back under its name; its kubelet then tells that the pod has stopped; or make sure that it is off, then: kubectl quorate confirm-stopped n300 --boot-id boot-1"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE NotGated — nothing is started beside db-0 on n300, which never passed the gate"
-  Exclusive: "FALSE NotGated — db-0 on n300 never passed the gate; it is deleted, and its stop is not proven yet"
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n300 (no Node object). The Pod object was removed without proof that the pod stopped; its finalizer may have been removed by hand. There is no Node object n300 any more. Bring that machine back under the same name, so that its kubelet can report that the pod has stopped. Or make sure that the machine is powered off, then run `kubectl quorate confirm-stopped n300 --boot-id boot-1`."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE NotGated — Nothing is started alongside db-0 on n300, which never passed the scheduling gate."
+  Exclusive: "FALSE NotGated — db-0 on n300 never passed the scheduling gate. The deletion has begun, but the stop is not proven yet."
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still run on n300 (no such node). Its object is gone without proof (finalizer removed?). There is no Node object n300 any more: bring that machine back under its name; its kubelet then tells that the pod has stopped; or make sure that it is off, then: kubectl quorate confirm-stopped n300 --boot-id boot-1"
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n300 (no Node object). The Pod object was removed without proof that the pod stopped; its finalizer may have been removed by hand. There is no Node object n300 any more. Bring that machine back under the same name, so that its kubelet can report that the pod has stopped. Or make sure that the machine is powered off, then run `kubectl quorate confirm-stopped n300 --boot-id boot-1`."
   ReadyToFailOver: FALSE NotActive
 votes:
   n202: "counted, READY Eligible"
@@ -18,6 +18,6 @@ votes:
 in doubt:
   - "db-0 on n300, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: NotGated — nothing is started beside db-0 on n300, which never passed the gate"
-  - "Start of main: Waiting — the next pod waits until db-0 on n300 is proven stopped"
+  - "Start: NotGated — Nothing is started alongside db-0 on n300, which never passed the scheduling gate."
+  - "Start of main: Waiting — The next pod waits for proof that db-0 on n300 stopped."
 look again: 15s

@@ -1,15 +1,15 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: FALSE EvidenceMissing — db-0 may still run on n202 (another machine now).
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE EvidenceMissing — db-0 may still run on n202 (another machine now).
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (another machine now).
+  Ready: FALSE EvidenceMissing — db-0 may still be running on n202 (a different machine now has that name). The group does not start again until the stop is proven; the next owner is n208. Fencing of n202 is in progress (see NodeFence fence-n202). No action is needed.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE EvidenceMissing — db-0 may still be running on n202 (a different machine now has that name). The group does not start again until the stop is proven; the next owner is n208. Fencing of n202 is in progress (see NodeFence fence-n202). No action is needed.
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (a different machine now has that name).
   Suspended: FALSE Quorate
-  Stalled: FALSE NoPersonNeeded
+  Stalled: FALSE NoPersonNeeded — Fencing of n202 is in progress (see NodeFence fence-n202). No action is needed.
   ReadyToFailOver: FALSE NotActive
 votes:
   n202: "counted, READY Eligible"
@@ -18,5 +18,5 @@ votes:
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: EvidenceMissing — db-0 on n202 is not proven stopped"
+  - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
 look again: 15s

@@ -1,5 +1,5 @@
 steps:
-  - write group record: "Failover: n208 under epoch 2 (NodeSilent)"
+  - write group record: "Failover: Failing over from n202 to n208 under epoch 2 because n202 stopped responding (NodeSilent)."
     epoch: 2
     owners: "n202, n208, n214"
     claim: held n208 in boot-1 because NodeSilent
@@ -7,22 +7,22 @@ steps:
       - "db-0 on n208, epoch 2, admitted"
     history:
       - 2 Failover from n202 to n208 because NodeSilent
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: FALSE Starting — db-0 is being let through
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Starting — db-0 is being let through
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Starting — db-0 is being released from the scheduling gate.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — db-0 is being released from the scheduling gate.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "counted, IMPOSSIBLE Fenced — a fence of its present boot stands (fence-n202); it serves after its next boot"
+  n202: "counted, IMPOSSIBLE Fenced — Node n202 has a fence for its current boot (fence-n202). It becomes eligible again after a reboot."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start on n202: Fenced — a fence of its present boot stands (fence-n202); it serves after its next boot"
+  - "Start on n202: Fenced — Node n202 has a fence for its current boot (fence-n202). It becomes eligible again after a reboot."
 look again: 15s

@@ -1,27 +1,27 @@
 steps:
-  - write node record n214: room for epoch 6
+  - write node record n214: reserving capacity for epoch 6
     is: up in boot-1
     groups:
       - shop/orders-db
     allocations:
       - shop/orders-db epoch 6
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
 active: "nowhere, epoch 5"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: FALSE Starting — db-0 is being let through
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
-  Active: FALSE Starting — db-0 is being let through
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Starting — db-0 is being released from the scheduling gate.
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: FALSE Starting — db-0 is being released from the scheduling gate.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
-  n208: "counted, IMPOSSIBLE OutOfService — carries the taint node.kubernetes.io/out-of-service since it was fenced; it goes when the node has booted and its volumes are detached"
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  n208: "counted, IMPOSSIBLE OutOfService — Node n208 was fenced and has the taint node.kubernetes.io/out-of-service. Quorate removes the taint once the node has rebooted and its volumes are detached."
   n214: "counted, READY Eligible"
 not done:
-  - "Start on n202: NodeSilent — Lease silent; boot id boot-1"
-  - "Start on n208: OutOfService — carries the taint node.kubernetes.io/out-of-service since it was fenced; it goes when the node has booted and its volumes are detached"
+  - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  - "Start on n208: OutOfService — Node n208 was fenced and has the taint node.kubernetes.io/out-of-service. Quorate removes the taint once the node has rebooted and its volumes are detached."
 look again: 15s

@@ -1,22 +1,22 @@
 steps: []
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
 active: "n202, epoch 5"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE NoEligibleOwner — n202 is lost, and the group cannot start elsewhere: no owner can take over: n202 (Lease silent; boot id boot-1), n208 (carries the taint node.kubernetes.io/out-of-service since it was fenced; it is heard of in the boot that was fenced: make sure that it was off, then: kubectl taint node n208 node.kubernetes.io/out-of-service-), n214 (no such volume)"
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
-  Active: "UNKNOWN NodeSilent — n202 sends no heartbeats; no owner can take over: n202 (Lease silent; boot id boot-1), n208 (carries the taint node.kubernetes.io/out-of-service since it was fenced; it is heard of in the boot that was fenced: make sure that it was off, then: kubectl taint node n208 node.kubernetes.io/out-of-service-), n214 (no such volume)"
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (Lease silent).
+  Ready: "FALSE NoEligibleOwner — Node n202 has failed, and the group cannot start elsewhere. No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 was fenced and has the taint node.kubernetes.io/out-of-service. It still sends heartbeats from the boot that was fenced. Make sure that the machine was powered off, then run `kubectl taint node n208 node.kubernetes.io/out-of-service-`. The group's pods cannot be scheduled on n214 (no such volume)."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: "UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 was fenced and has the taint node.kubernetes.io/out-of-service. It still sends heartbeats from the boot that was fenced. Make sure that the machine was powered off, then run `kubectl taint node n208 node.kubernetes.io/out-of-service-`. The group's pods cannot be scheduled on n214 (no such volume)."
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
   Suspended: FALSE Quorate
-  Stalled: "TRUE NoEligibleOwner — n202 is lost, and the group cannot start elsewhere: no owner can take over: n202 (Lease silent; boot id boot-1), n208 (carries the taint node.kubernetes.io/out-of-service since it was fenced; it is heard of in the boot that was fenced: make sure that it was off, then: kubectl taint node n208 node.kubernetes.io/out-of-service-), n214 (no such volume)"
-  ReadyToFailOver: FALSE NoMargin — the loss of n208 or n214 would cost the quorum
+  Stalled: "TRUE NoEligibleOwner — Node n202 has failed, and the group cannot start elsewhere. No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 was fenced and has the taint node.kubernetes.io/out-of-service. It still sends heartbeats from the boot that was fenced. Make sure that the machine was powered off, then run `kubectl taint node n208 node.kubernetes.io/out-of-service-`. The group's pods cannot be scheduled on n214 (no such volume)."
+  ReadyToFailOver: FALSE NoMargin — The group would lose quorum if n208 or n214 failed.
 votes:
-  n202: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
-  n208: "counted, IMPOSSIBLE OutOfService — carries the taint node.kubernetes.io/out-of-service since it was fenced; it is heard of in the boot that was fenced: make sure that it was off, then: kubectl taint node n208 node.kubernetes.io/out-of-service-"
-  n214: "counted, IMPOSSIBLE NotSchedulable — no such volume"
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  n208: "counted, IMPOSSIBLE OutOfService — Node n208 was fenced and has the taint node.kubernetes.io/out-of-service. It still sends heartbeats from the boot that was fenced. Make sure that the machine was powered off, then run `kubectl taint node n208 node.kubernetes.io/out-of-service-`."
+  n214: "counted, IMPOSSIBLE NotSchedulable — The group's pods cannot be scheduled on n214 (no such volume)."
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Failover from n202: NoEligibleOwner — no owner can take over: n202 (Lease silent; boot id boot-1), n208 (carries the taint node.kubernetes.io/out-of-service since it was fenced; it is heard of in the boot that was fenced: make sure that it was off, then: kubectl taint node n208 node.kubernetes.io/out-of-service-), n214 (no such volume)"
+  - "Failover from n202: NoEligibleOwner — No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 was fenced and has the taint node.kubernetes.io/out-of-service. It still sends heartbeats from the boot that was fenced. Make sure that the machine was powered off, then run `kubectl taint node n208 node.kubernetes.io/out-of-service-`. The group's pods cannot be scheduled on n214 (no such volume)."
 look again: 15s

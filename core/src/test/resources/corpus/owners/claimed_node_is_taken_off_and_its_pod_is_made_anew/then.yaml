@@ -1,27 +1,27 @@
 steps:
-  - write group record: "Released: the claim on n202 ends, OwnerRemoved"
+  - write group record: "Released: The group released its claim on n202 because n202 was removed from spec.nodes (OwnerRemoved)."
     epoch: 1
     owners: "n208, n214"
     claim: released n202 in boot-1 because OwnerRemoved
     instances:
       - "db-0 on n202, epoch 1, admitted"
-verdict: "YES — 2 of 2 owners online, 2 needed"
+verdict: YES — The group has 2 of 2 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Starting"
 conditions:
-  Ready: "FALSE OwnerRemoved — n202 is claimed, and nothing is started there: it is no owner any more"
-  Quorate: "TRUE Majority — 2 of 2 owners online, 2 needed"
-  Active: "FALSE OwnerRemoved — n202 is claimed, and nothing is started there: it is no owner any more"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE OwnerRemoved — The group has claimed n202 but cannot start a pod there. Node n202 is no longer an owner.
+  Quorate: TRUE Majority — The group has 2 of 2 owners online and needs 2.
+  Active: FALSE OwnerRemoved — The group has claimed n202 but cannot start a pod there. Node n202 is no longer an owner.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NoMargin — the loss of n208 or n214 would cost the quorum
+  ReadyToFailOver: FALSE NoMargin — The group would lose quorum if n208 or n214 failed.
 votes:
-  n208: "counted, IMPOSSIBLE Cordoned — cordoned: votes, but is not made active"
-  n214: "counted, IMPOSSIBLE Cordoned — cordoned: votes, but is not made active"
+  n208: "counted, IMPOSSIBLE Cordoned — Node n208 is cordoned: it counts toward quorum, but the group does not start there."
+  n214: "counted, IMPOSSIBLE Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 not done:
-  - "Start of main: OwnerRemoved — n202 is claimed, and nothing is started there: it is no owner any more"
-  - "Start on n208: Cordoned — cordoned: votes, but is not made active"
-  - "Start on n214: Cordoned — cordoned: votes, but is not made active"
+  - "Start of main: OwnerRemoved — The group has claimed n202 but cannot start a pod there. Node n202 is no longer an owner."
+  - "Start on n208: Cordoned — Node n208 is cordoned: it counts toward quorum, but the group does not start there."
+  - "Start on n214: Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 look again: 15s

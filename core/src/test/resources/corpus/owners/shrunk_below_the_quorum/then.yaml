@@ -1,20 +1,20 @@
 steps: []
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n214 (Lease silent)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n214 (no heartbeats)."
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — active on n202 under epoch 1
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n214 (Lease silent); spec.nodes is not taken over yet: the group would have no quorum under it, 1 of 2 owners online, 2 needed; missing: n214 (Lease silent); bring these nodes on line, or correct spec.nodes"
-  Active: TRUE InstancesReady — db-0 is ready on n202
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Active — The group is active on n202 under epoch 1.
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n214 (no heartbeats). The change to spec.nodes is not applied yet because the group would lose quorum. The new list has 1 of 2 owners online and needs 2. Missing: n214 (no heartbeats). Bring these nodes online, or correct spec.nodes."
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE OwnersPending — spec.nodes is not taken over yet: the group would have no quorum under it, 1 of 2 owners online, 2 needed; missing: n214 (Lease silent); bring these nodes on line, or correct spec.nodes"
+  ReadyToFailOver: "FALSE OwnersPending — The change to spec.nodes is not applied yet because the group would lose quorum. The new list has 1 of 2 owners online and needs 2. Missing: n214 (no heartbeats). Bring these nodes online, or correct spec.nodes."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
-  n214: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n214: "missing, IMPOSSIBLE NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 not done:
-  - "Change of owners: OwnersPending — spec.nodes is not taken over yet: the group would have no quorum under it, 1 of 2 owners online, 2 needed; missing: n214 (Lease silent); bring these nodes on line, or correct spec.nodes"
+  - "Change of owners: OwnersPending — The change to spec.nodes is not applied yet because the group would lose quorum. The new list has 1 of 2 owners online and needs 2. Missing: n214 (no heartbeats). Bring these nodes online, or correct spec.nodes."
 look again: on the next event

@@ -1,15 +1,15 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 4"
 resources:
   - "main: db-a InDoubt"
 conditions:
-  Ready: "FALSE Contradiction — several instances may be running and nothing says which is right: db-a on n202, db-b on n208; stop all but one: kubectl -n shop delete pod NAME"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed; spec.nodes is not taken over yet: the group would have no quorum under it, 0 of 3 owners online, 2 needed; missing: n302 (no such node), n308 (no such node), n314 (no such node); bring these nodes on line, or correct spec.nodes"
-  Active: "FALSE EvidenceMissing — db-a may still run on n202 (online), db-b may still run on n208 (online)."
-  Exclusive: "FALSE EvidenceMissing — db-a may still run on n202 (online), db-b may still run on n208 (online)."
+  Ready: "FALSE Contradiction — Several instances may be running, and Quorate cannot tell which one is right: db-a on n202, db-b on n208. Stop all but one with `kubectl -n shop delete pod NAME`."
+  Quorate: "TRUE Majority — The group has 3 of 3 owners online and needs 2. The change to spec.nodes is not applied yet because the group would lose quorum. The new list has 0 of 3 owners online and needs 2. Missing: n302 (no Node object), n308 (no Node object), n314 (no Node object). Bring these nodes online, or correct spec.nodes."
+  Active: FALSE EvidenceMissing — db-a may still be running on n202 (online). db-b may still be running on n208 (online). The group does not start again until the stop is proven; the next owner is n202.
+  Exclusive: FALSE EvidenceMissing — db-a may still be running on n202 (online). db-b may still be running on n208 (online).
   Suspended: FALSE Quorate
-  Stalled: "TRUE Contradiction — several instances may be running and nothing says which is right: db-a on n202, db-b on n208; stop all but one: kubectl -n shop delete pod NAME"
+  Stalled: "TRUE Contradiction — Several instances may be running, and Quorate cannot tell which one is right: db-a on n202, db-b on n208. Stop all but one with `kubectl -n shop delete pod NAME`."
   ReadyToFailOver: FALSE NotActive
 votes:
   n202: "counted, READY Eligible"
@@ -19,5 +19,5 @@ in doubt:
   - "db-a on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
   - "db-b on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Change of owners: OwnersPending — spec.nodes is not taken over yet: the group would have no quorum under it, 0 of 3 owners online, 2 needed; missing: n302 (no such node), n308 (no such node), n314 (no such node); bring these nodes on line, or correct spec.nodes"
+  - "Change of owners: OwnersPending — The change to spec.nodes is not applied yet because the group would lose quorum. The new list has 0 of 3 owners online and needs 2. Missing: n302 (no Node object), n308 (no Node object), n314 (no Node object). Bring these nodes online, or correct spec.nodes."
 look again: 15s

@@ -1,21 +1,21 @@
 steps: []
-verdict: "NO — 1 of 3 owners online, 2 needed; missing: n202 (no such node), n208 (no such node)"
+verdict: "NO — The group has 1 of 3 owners online and needs 2. Missing: n202 (no Node object), n208 (no Node object)."
 active: "nowhere, epoch 2"
 resources: []
 conditions:
-  Ready: "FALSE OwnersGone — the quorum does not come back by itself: spec.nodes names n202 and n208, which do not exist: name their successors, with kubectl -n shop patch rg orders-db --type=merge -p '{\"spec\":{\"nodes\":[\"NODE\",\"NODE\",\"n214\"]}}'"
-  Quorate: "FALSE VotesMissing — 1 of 3 owners online, 2 needed; missing: n202 (no such node), n208 (no such node); spec.nodes names n202 and n208, which do not exist: name their successors"
-  Active: "FALSE Suspended — no quorum: 1 of 3 owners online, 2 needed; missing: n202 (no such node), n208 (no such node)"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
-  Suspended: "TRUE VotesMissing — stopped, proven; resumes once spec.nodes names enough nodes that exist"
-  Stalled: "TRUE OwnersGone — the quorum does not come back by itself: spec.nodes names n202 and n208, which do not exist: name their successors, with kubectl -n shop patch rg orders-db --type=merge -p '{\"spec\":{\"nodes\":[\"NODE\",\"NODE\",\"n214\"]}}'"
+  Ready: "FALSE OwnersGone — Quorum cannot be restored automatically. spec.nodes lists n202 and n208, which do not exist. Replace them with existing nodes. Run `kubectl -n shop patch rg orders-db --type=merge -p '{\"spec\":{\"nodes\":[\"NODE\",\"NODE\",\"n214\"]}}'` with a node name in place of each NODE."
+  Quorate: "FALSE VotesMissing — The group has 1 of 3 owners online and needs 2. Missing: n202 (no Node object), n208 (no Node object). spec.nodes lists n202 and n208, which do not exist. Replace them with existing nodes."
+  Active: "FALSE Suspended — Quorum is lost. The group has 1 of 3 owners online and needs 2. Missing: n202 (no Node object), n208 (no Node object)."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
+  Suspended: "TRUE VotesMissing — Quorum is lost, and all pods are proven stopped. The group resumes once spec.nodes lists enough existing nodes."
+  Stalled: "TRUE OwnersGone — Quorum cannot be restored automatically. spec.nodes lists n202 and n208, which do not exist. Replace them with existing nodes. Run `kubectl -n shop patch rg orders-db --type=merge -p '{\"spec\":{\"nodes\":[\"NODE\",\"NODE\",\"n214\"]}}'` with a node name in place of each NODE."
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "missing, IMPOSSIBLE NodeMissing — no such node"
-  n208: "missing, IMPOSSIBLE NodeMissing — no such node"
+  n202: "missing, IMPOSSIBLE NodeMissing — Node n202 does not exist."
+  n208: "missing, IMPOSSIBLE NodeMissing — Node n208 does not exist."
   n214: "counted, READY Eligible"
 not done:
-  - "Start: Waiting — waits for quorum: 1 of 3 owners online, 2 needed; missing: n202 (no such node), n208 (no such node)"
-  - "Start on n202: NodeMissing — no such node"
-  - "Start on n208: NodeMissing — no such node"
+  - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n202 (no Node object), n208 (no Node object)."
+  - "Start on n202: NodeMissing — Node n202 does not exist."
+  - "Start on n208: NodeMissing — Node n208 does not exist."
 look again: 15s

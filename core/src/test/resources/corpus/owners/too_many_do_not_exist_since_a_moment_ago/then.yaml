@@ -1,21 +1,21 @@
 steps: []
-verdict: "NO — 1 of 3 owners online, 2 needed; missing: n202 (no such node), n208 (no such node)"
+verdict: "NO — The group has 1 of 3 owners online and needs 2. Missing: n202 (no Node object), n208 (no Node object)."
 active: "nowhere, epoch 2"
 resources: []
 conditions:
-  Ready: "FALSE VotesMissing — 1 of 3 owners online, 2 needed; missing: n202 (no such node), n208 (no such node); spec.nodes names n202, which does not exist: name its successor"
-  Quorate: "FALSE VotesMissing — 1 of 3 owners online, 2 needed; missing: n202 (no such node), n208 (no such node); spec.nodes names n202, which does not exist: name its successor"
-  Active: "FALSE Suspended — no quorum: 1 of 3 owners online, 2 needed; missing: n202 (no such node), n208 (no such node)"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
-  Suspended: "TRUE VotesMissing — stopped, proven; resumes by itself when quorum is back"
+  Ready: "FALSE VotesMissing — The group has 1 of 3 owners online and needs 2. Missing: n202 (no Node object), n208 (no Node object). spec.nodes lists n202, which does not exist. Replace it with an existing node."
+  Quorate: "FALSE VotesMissing — The group has 1 of 3 owners online and needs 2. Missing: n202 (no Node object), n208 (no Node object). spec.nodes lists n202, which does not exist. Replace it with an existing node."
+  Active: "FALSE Suspended — Quorum is lost. The group has 1 of 3 owners online and needs 2. Missing: n202 (no Node object), n208 (no Node object)."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
+  Suspended: "TRUE VotesMissing — Quorum is lost, and all pods are proven stopped. The group resumes automatically when quorum is restored."
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "missing, IMPOSSIBLE NodeMissing — no such node"
-  n208: "missing, IMPOSSIBLE NodeMissing — no such node"
+  n202: "missing, IMPOSSIBLE NodeMissing — Node n202 does not exist."
+  n208: "missing, IMPOSSIBLE NodeMissing — Node n208 does not exist."
   n214: "counted, READY Eligible"
 not done:
-  - "Start: Waiting — waits for quorum: 1 of 3 owners online, 2 needed; missing: n202 (no such node), n208 (no such node)"
-  - "Start on n202: NodeMissing — no such node"
-  - "Start on n208: NodeMissing — no such node"
+  - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n202 (no Node object), n208 (no Node object)."
+  - "Start on n202: NodeMissing — Node n202 does not exist."
+  - "Start on n208: NodeMissing — Node n208 does not exist."
 look again: 15s

@@ -1,20 +1,20 @@
 steps: []
-verdict: "OPEN — 0 of 3 owners online, 2 needed; missing: n202 (no Lease renewal seen yet), n208 (no Lease renewal seen yet), n214 (no Lease renewal seen yet)"
+verdict: "OPEN — The group has 0 of 3 owners online and needs 2. Missing: n202 (no heartbeat seen yet), n208 (no heartbeat seen yet), n214 (no heartbeat seen yet)."
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — active on n202 under epoch 1
-  Quorate: "UNKNOWN OperatorBlind — 0 of 3 owners online, 2 needed; missing: n202 (no Lease renewal seen yet), n208 (no Lease renewal seen yet), n214 (no Lease renewal seen yet); nothing is started or stopped until that is decided"
-  Active: TRUE InstancesReady — db-0 is ready on n202
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Active — The group is active on n202 under epoch 1.
+  Quorate: "UNKNOWN OperatorBlind — The group has 0 of 3 owners online and needs 2. Missing: n202 (no heartbeat seen yet), n208 (no heartbeat seen yet), n214 (no heartbeat seen yet). Nothing is started or stopped until it is clear whether the group has quorum."
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE OperatorBlind
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE OwnersPending — spec.nodes is not taken over yet: the group would have no quorum under it, 0 of 3 owners online, 2 needed; missing: n202 (no Lease renewal seen yet), n302 (no such node), n308 (no such node); bring these nodes on line, or correct spec.nodes"
+  ReadyToFailOver: "FALSE OwnersPending — The change to spec.nodes is not applied yet because the group would lose quorum. The new list has 0 of 3 owners online and needs 2. Missing: n202 (no heartbeat seen yet), n302 (no Node object), n308 (no Node object). Bring these nodes online, or correct spec.nodes."
 votes:
-  n202: "missing, IMPOSSIBLE Unproven — no Lease renewal seen yet; boot id boot-1"
-  n208: "missing, IMPOSSIBLE Unproven — no Lease renewal seen yet; boot id boot-1"
-  n214: "missing, IMPOSSIBLE Unproven — no Lease renewal seen yet; boot id boot-1"
+  n202: "missing, IMPOSSIBLE Unproven — Node n202 has not sent a heartbeat (Lease renewal) since the operator began watching. Its boot ID is boot-1."
+  n208: "missing, IMPOSSIBLE Unproven — Node n208 has not sent a heartbeat (Lease renewal) since the operator began watching. Its boot ID is boot-1."
+  n214: "missing, IMPOSSIBLE Unproven — Node n214 has not sent a heartbeat (Lease renewal) since the operator began watching. Its boot ID is boot-1."
 not done:
-  - "Change of owners: OwnersPending — spec.nodes is not taken over yet: the group would have no quorum under it, 0 of 3 owners online, 2 needed; missing: n202 (no Lease renewal seen yet), n302 (no such node), n308 (no such node); bring these nodes on line, or correct spec.nodes"
+  - "Change of owners: OwnersPending — The change to spec.nodes is not applied yet because the group would lose quorum. The new list has 0 of 3 owners online and needs 2. Missing: n202 (no heartbeat seen yet), n302 (no Node object), n308 (no Node object). Bring these nodes online, or correct spec.nodes."
 look again: 17s

@@ -1,20 +1,20 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — active on n202 under epoch 1
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed; spec.nodes is not taken over yet: whether the group has quorum under it is not decided yet, 1 of 3 owners online, 2 needed; missing: n302 (no Lease renewal seen yet), n308 (no Lease renewal seen yet)"
-  Active: TRUE InstancesReady — db-0 is ready on n202
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Active — The group is active on n202 under epoch 1.
+  Quorate: "TRUE Majority — The group has 3 of 3 owners online and needs 2. The change to spec.nodes is not applied yet because it is not clear yet whether the new list has quorum. The new list has 1 of 3 owners online and needs 2. Missing: n302 (no heartbeat seen yet), n308 (no heartbeat seen yet)."
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE OwnersPending — spec.nodes is not taken over yet: whether the group has quorum under it is not decided yet, 1 of 3 owners online, 2 needed; missing: n302 (no Lease renewal seen yet), n308 (no Lease renewal seen yet)"
+  ReadyToFailOver: "FALSE OwnersPending — The change to spec.nodes is not applied yet because it is not clear yet whether the new list has quorum. The new list has 1 of 3 owners online and needs 2. Missing: n302 (no heartbeat seen yet), n308 (no heartbeat seen yet)."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Change of owners: OwnersPending — spec.nodes is not taken over yet: whether the group has quorum under it is not decided yet, 1 of 3 owners online, 2 needed; missing: n302 (no Lease renewal seen yet), n308 (no Lease renewal seen yet)"
+  - "Change of owners: OwnersPending — The change to spec.nodes is not applied yet because it is not clear yet whether the new list has quorum. The new list has 1 of 3 owners online and needs 2. Missing: n302 (no heartbeat seen yet), n308 (no heartbeat seen yet)."
 look again: 17s

@@ -1,5 +1,5 @@
 steps:
-  - write group record: "Start: n202 under epoch 1 (FirstEligibleOwner)"
+  - write group record: "Start: Starting the group on n202 under epoch 1 because it is the first eligible owner (FirstEligibleOwner)."
     epoch: 1
     owners: "n202, n208, n214"
     claim: held n202 in boot-1 because FirstEligibleOwner
@@ -7,15 +7,15 @@ steps:
       - "db-0 on n202, epoch 1, admitted"
     history:
       - 1 Start to n202 because FirstEligibleOwner
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: FALSE Starting — db-0 is being let through
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Starting — db-0 is being let through
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Starting — db-0 is being released from the scheduling gate.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — db-0 is being released from the scheduling gate.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive

@@ -1,22 +1,22 @@
 steps: []
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n208 (Lease silent)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n208 (no heartbeats)."
 active: "n208, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still run on n208 (Lease silent). Switch n208 off, make sure that it is off, then: kubectl taint node n208 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute, or: kubectl quorate confirm-stopped n208 --boot-id boot-1"
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n208 (Lease silent)"
-  Active: UNKNOWN NodeSilent — n208 sends no heartbeats
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n208 (Lease silent).
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n208 (no heartbeats). Power off n208. Make sure that the machine is off, then run `kubectl taint node n208 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n208 --boot-id boot-1`."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n208 (no heartbeats)."
+  Active: UNKNOWN NodeSilent — Node n208 sends no heartbeats (Lease renewals).
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n208 (no heartbeats).
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still run on n208 (Lease silent). Switch n208 off, make sure that it is off, then: kubectl taint node n208 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute, or: kubectl quorate confirm-stopped n208 --boot-id boot-1"
-  ReadyToFailOver: FALSE NoMargin — the loss of n210 or n212 would cost the quorum
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n208 (no heartbeats). Power off n208. Make sure that the machine is off, then run `kubectl taint node n208 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n208 --boot-id boot-1`."
+  ReadyToFailOver: FALSE NoMargin — The group would lose quorum if n210 or n212 failed.
 votes:
-  n208: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n208: "missing, IMPOSSIBLE NodeSilent — Node n208 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n210: "counted, READY Eligible"
   n212: "counted, READY Eligible"
 in doubt:
   - "db-0 on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Failover from n208: EvidenceMissing — Switch n208 off, make sure that it is off, then: kubectl taint node n208 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute, or: kubectl quorate confirm-stopped n208 --boot-id boot-1"
+  - "Failover from n208: EvidenceMissing — Power off n208. Make sure that the machine is off, then run `kubectl taint node n208 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n208 --boot-id boot-1`."
 look again: 15s

@@ -1,23 +1,23 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: "FALSE AllOwnersAvoided — n202: Unschedulable; avoided until 2026-11-23T12:01:00Z; n208: Unschedulable; avoided until 2026-11-23T12:02:00Z; n214: Unschedulable; avoided until 2026-11-23T12:04:00Z; see the pod's log and events, and fix what fails there; then create a Relocation with spec.to to start on a node at once"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE NoEligibleOwner — no owner can take over: n202 (Unschedulable; avoided until 2026-11-23T12:01:00Z), n208 (Unschedulable; avoided until 2026-11-23T12:02:00Z), n214 (Unschedulable; avoided until 2026-11-23T12:04:00Z)"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE AllOwnersAvoided — The group has failed on every online owner. Node n202 is avoided until 2026-11-23T12:01:00Z (Unschedulable). Node n208 is avoided until 2026-11-23T12:02:00Z (Unschedulable). Node n214 is avoided until 2026-11-23T12:04:00Z (Unschedulable). Check the pod's logs and events, and fix the cause. Then create a Relocation with spec.to to start on a node immediately."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE NoEligibleOwner — No owner can take over. Node n202 is avoided until 2026-11-23T12:01:00Z (Unschedulable). Node n208 is avoided until 2026-11-23T12:02:00Z (Unschedulable). Node n214 is avoided until 2026-11-23T12:04:00Z (Unschedulable).
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
-  Stalled: "TRUE AllOwnersAvoided — n202: Unschedulable; avoided until 2026-11-23T12:01:00Z; n208: Unschedulable; avoided until 2026-11-23T12:02:00Z; n214: Unschedulable; avoided until 2026-11-23T12:04:00Z; see the pod's log and events, and fix what fails there; then create a Relocation with spec.to to start on a node at once"
+  Stalled: "TRUE AllOwnersAvoided — The group has failed on every online owner. Node n202 is avoided until 2026-11-23T12:01:00Z (Unschedulable). Node n208 is avoided until 2026-11-23T12:02:00Z (Unschedulable). Node n214 is avoided until 2026-11-23T12:04:00Z (Unschedulable). Check the pod's logs and events, and fix the cause. Then create a Relocation with spec.to to start on a node immediately."
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "counted, DELAYED Avoided — Unschedulable; avoided until 2026-11-23T12:01:00Z"
-  n208: "counted, DELAYED Avoided — Unschedulable; avoided until 2026-11-23T12:02:00Z"
-  n214: "counted, DELAYED Avoided — Unschedulable; avoided until 2026-11-23T12:04:00Z"
+  n202: "counted, DELAYED Avoided — Node n202 is avoided until 2026-11-23T12:01:00Z (Unschedulable)."
+  n208: "counted, DELAYED Avoided — Node n208 is avoided until 2026-11-23T12:02:00Z (Unschedulable)."
+  n214: "counted, DELAYED Avoided — Node n214 is avoided until 2026-11-23T12:04:00Z (Unschedulable)."
 not done:
-  - "Start: NoEligibleOwner — no owner can take over: n202 (Unschedulable; avoided until 2026-11-23T12:01:00Z), n208 (Unschedulable; avoided until 2026-11-23T12:02:00Z), n214 (Unschedulable; avoided until 2026-11-23T12:04:00Z)"
-  - "Start on n202: Avoided — Unschedulable; avoided until 2026-11-23T12:01:00Z"
-  - "Start on n208: Avoided — Unschedulable; avoided until 2026-11-23T12:02:00Z"
-  - "Start on n214: Avoided — Unschedulable; avoided until 2026-11-23T12:04:00Z"
+  - "Start: NoEligibleOwner — No owner can take over. Node n202 is avoided until 2026-11-23T12:01:00Z (Unschedulable). Node n208 is avoided until 2026-11-23T12:02:00Z (Unschedulable). Node n214 is avoided until 2026-11-23T12:04:00Z (Unschedulable)."
+  - "Start on n202: Avoided — Node n202 is avoided until 2026-11-23T12:01:00Z (Unschedulable)."
+  - "Start on n208: Avoided — Node n208 is avoided until 2026-11-23T12:02:00Z (Unschedulable)."
+  - "Start on n214: Avoided — Node n214 is avoided until 2026-11-23T12:04:00Z (Unschedulable)."
 look again: 15s

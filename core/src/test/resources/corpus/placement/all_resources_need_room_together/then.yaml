@@ -1,28 +1,28 @@
 steps:
-  - write node record n208: room for epoch 1
+  - write node record n208: reserving capacity for epoch 1
     is: up in boot-1
     groups:
       - shop/orders-db
     allocations:
       - shop/orders-db epoch 1 asks cpu 3
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "db: db-0 Waiting"
-  - "exporter: exporter-0 Waiting — exporter starts after db"
+  - "exporter: exporter-0 Waiting — Resource exporter waits for these resources to be ready: db."
 conditions:
-  Ready: FALSE Starting — db-0 is being let through
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Starting — db-0 is being let through
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Starting — db-0 is being released from the scheduling gate.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — db-0 is being released from the scheduling gate.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "counted, DELAYED NoRoom — asks for 3 cpu, 2.5 free"
+  n202: "counted, DELAYED NoRoom — Node n202 has too little cpu: the group requests 3, and the node has 2.5 free."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of exporter: WaitsForResource — exporter starts after db"
-  - "Start on n202: NoRoom — asks for 3 cpu, 2.5 free"
+  - "Start of exporter: WaitsForResource — Resource exporter waits for these resources to be ready: db."
+  - "Start on n202: NoRoom — Node n202 has too little cpu: the group requests 3, and the node has 2.5 free."
 look again: 15s

@@ -1,24 +1,24 @@
 steps:
-  - write node record n202: room for epoch 1
+  - write node record n202: reserving capacity for epoch 1
     is: up in boot-1
     groups:
       - shop/orders-db
     allocations:
       - shop/orders-db epoch 1
-verdict: "YES — 1 of 3 owners online, 1 needed; missing: n208 (Lease silent), n214 (Lease silent)"
+verdict: "YES — The group has 1 of 3 owners online and needs 1. Missing: n208 (no heartbeats), n214 (no heartbeats)."
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: FALSE Starting — db-0 is being let through
-  Quorate: "TRUE AtLeastOne — 1 of 3 owners online, 1 needed; missing: n208 (Lease silent), n214 (Lease silent)"
-  Active: FALSE Starting — db-0 is being let through
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Starting — db-0 is being released from the scheduling gate.
+  Quorate: "TRUE AtLeastOne — The group has 1 of 3 owners online and needs 1. Missing: n208 (no heartbeats), n214 (no heartbeats)."
+  Active: FALSE Starting — db-0 is being released from the scheduling gate.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
   n202: "counted, READY Eligible"
-  n208: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
-  n214: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n208: "missing, IMPOSSIBLE NodeSilent — Node n208 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  n214: "missing, IMPOSSIBLE NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 look again: 15s

@@ -1,20 +1,20 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — active on n202 under epoch 1
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: TRUE InstancesReady — db-0 is ready on n202
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Active — The group is active on n202 under epoch 1.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoSuccessor — if n202 were lost, nobody could follow: n208 (must be on the node of shop/cache, which is on n220), n214 (must be on the node of shop/cache, which is on n220)"
+  ReadyToFailOver: "FALSE NoSuccessor — If n202 failed, no other owner could take over. Node n208 is excluded: the group must run on the same node as shop/cache, which is on n220. Node n214 is excluded: the group must run on the same node as shop/cache, which is on n220."
 votes:
   n202: "counted, ACTIVE Claimed"
-  n208: "counted, IMPOSSIBLE NotWithGroup — must be on the node of shop/cache, which is on n220"
-  n214: "counted, IMPOSSIBLE NotWithGroup — must be on the node of shop/cache, which is on n220"
+  n208: "counted, IMPOSSIBLE NotWithGroup — Node n208 is excluded: the group must run on the same node as shop/cache, which is on n220."
+  n214: "counted, IMPOSSIBLE NotWithGroup — Node n214 is excluded: the group must run on the same node as shop/cache, which is on n220."
 not done:
-  - "Move (FollowsGroup): NoEligibleOwner — no owner can take over: n208 (must be on the node of shop/cache, which is on n220), n214 (must be on the node of shop/cache, which is on n220)"
+  - "Move (FollowsGroup): NoEligibleOwner — No owner can take over. Node n208 is excluded: the group must run on the same node as shop/cache, which is on n220. Node n214 is excluded: the group must run on the same node as shop/cache, which is on n220."
 look again: on the next event

@@ -1,26 +1,26 @@
 steps:
-  - write group record: "Released: the claim on n202 ends, Cordoned"
+  - write group record: "Released: The group released its claim on n202 because n202 was cordoned (Cordoned)."
     epoch: 1
     owners: "n202, n208, n214"
     claim: released n202 in boot-1 because Cordoned
     instances:
       - "db-0 on n202, epoch 1, stopped by StopProof"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: "FALSE Cordoned — n202 is claimed, and nothing is started there: cordoned: votes, but is not made active"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE Cordoned — n202 is claimed, and nothing is started there: cordoned: votes, but is not made active"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE Cordoned — The group has claimed n202 but cannot start a pod there. Node n202 is cordoned: it counts toward quorum, but the group does not start there."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE Cordoned — The group has claimed n202 but cannot start a pod there. Node n202 is cordoned: it counts toward quorum, but the group does not start there."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
-  n202: "counted, ACTIVE Cordoned — cordoned: what runs there stays; once drained or deleted, it starts on another owner"
+  n202: "counted, ACTIVE Cordoned — Node n202 is cordoned. Running pods stay there; once they are drained or deleted, the group starts on another owner."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of main: Cordoned — n202 is claimed, and nothing is started there: cordoned: votes, but is not made active"
+  - "Start of main: Cordoned — The group has claimed n202 but cannot start a pod there. Node n202 is cordoned: it counts toward quorum, but the group does not start there."
 look again: 15s

@@ -1,20 +1,20 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: "FALSE Contradiction — waits for itself: shop/orders-db for shop/ledger for shop/orders-db; take one of these out of spec.constraints"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE Contradiction — waits for itself: shop/orders-db for shop/ledger for shop/orders-db; take one of these out of spec.constraints"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE Contradiction — The group can never start because its constraints form a cycle: shop/orders-db waits for shop/ledger waits for shop/orders-db. Remove one of these constraints from spec.constraints."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE Contradiction — The group can never start because its constraints form a cycle: shop/orders-db waits for shop/ledger waits for shop/orders-db. Remove one of these constraints from spec.constraints."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
-  Stalled: "TRUE Contradiction — waits for itself: shop/orders-db for shop/ledger for shop/orders-db; take one of these out of spec.constraints"
+  Stalled: "TRUE Contradiction — The group can never start because its constraints form a cycle: shop/orders-db waits for shop/ledger waits for shop/orders-db. Remove one of these constraints from spec.constraints."
   ReadyToFailOver: FALSE NotActive
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: Contradiction — waits for itself: shop/orders-db for shop/ledger for shop/orders-db; take one of these out of spec.constraints"
+  - "Start: Contradiction — The group can never start because its constraints form a cycle: shop/orders-db waits for shop/ledger waits for shop/orders-db. Remove one of these constraints from spec.constraints."
 look again: 15s

@@ -1,5 +1,5 @@
 steps:
-  - write group record: "Failover: n208 under epoch 2 (Unschedulable)"
+  - write group record: "Failover: Failing over from n202 to n208 under epoch 2 because a pod could not be scheduled on n202 (Unschedulable)."
     epoch: 2
     owners: "n202, n208, n214"
     claim: held n208 in boot-1 because Unschedulable
@@ -9,22 +9,22 @@ steps:
       - "n202 until 2026-11-23T12:04:00Z, Unschedulable"
     history:
       - "2 Failover from n202 to n208 because Unschedulable, proven by NeverBound"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: FALSE Starting — db-0 is being let through
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Starting — db-0 is being let through
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Starting — db-0 is being released from the scheduling gate.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — db-0 is being released from the scheduling gate.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "counted, DELAYED Avoided — Unschedulable; avoided until 2026-11-23T12:04:00Z"
+  n202: "counted, DELAYED Avoided — Node n202 is avoided until 2026-11-23T12:04:00Z (Unschedulable)."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start on n202: Avoided — Unschedulable; avoided until 2026-11-23T12:04:00Z"
+  - "Start on n202: Avoided — Node n202 is avoided until 2026-11-23T12:04:00Z (Unschedulable)."
 look again: 15s

@@ -1,23 +1,23 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: "FALSE NoEligibleOwner — no owner can take over: n202 (asks for 2 cpu, 1 free), n208 (asks for 4 memory, 2 free), n214 (asks for 2 cpu, 0 free)"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE NoEligibleOwner — no owner can take over: n202 (asks for 2 cpu, 1 free), n208 (asks for 4 memory, 2 free), n214 (asks for 2 cpu, 0 free)"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE NoEligibleOwner — No owner can take over. Node n202 has too little cpu: the group requests 2, and the node has 1 free. Node n208 has too little memory: the group requests 4, and the node has 2 free. Node n214 has too little cpu: the group requests 2, and the node has 0 free."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE NoEligibleOwner — No owner can take over. Node n202 has too little cpu: the group requests 2, and the node has 1 free. Node n208 has too little memory: the group requests 4, and the node has 2 free. Node n214 has too little cpu: the group requests 2, and the node has 0 free."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "counted, DELAYED NoRoom — asks for 2 cpu, 1 free"
-  n208: "counted, DELAYED NoRoom — asks for 4 memory, 2 free"
-  n214: "counted, DELAYED NoRoom — asks for 2 cpu, 0 free"
+  n202: "counted, DELAYED NoRoom — Node n202 has too little cpu: the group requests 2, and the node has 1 free."
+  n208: "counted, DELAYED NoRoom — Node n208 has too little memory: the group requests 4, and the node has 2 free."
+  n214: "counted, DELAYED NoRoom — Node n214 has too little cpu: the group requests 2, and the node has 0 free."
 not done:
-  - "Start: NoEligibleOwner — no owner can take over: n202 (asks for 2 cpu, 1 free), n208 (asks for 4 memory, 2 free), n214 (asks for 2 cpu, 0 free)"
-  - "Start on n202: NoRoom — asks for 2 cpu, 1 free"
-  - "Start on n208: NoRoom — asks for 4 memory, 2 free"
-  - "Start on n214: NoRoom — asks for 2 cpu, 0 free"
+  - "Start: NoEligibleOwner — No owner can take over. Node n202 has too little cpu: the group requests 2, and the node has 1 free. Node n208 has too little memory: the group requests 4, and the node has 2 free. Node n214 has too little cpu: the group requests 2, and the node has 0 free."
+  - "Start on n202: NoRoom — Node n202 has too little cpu: the group requests 2, and the node has 1 free."
+  - "Start on n208: NoRoom — Node n208 has too little memory: the group requests 4, and the node has 2 free."
+  - "Start on n214: NoRoom — Node n214 has too little cpu: the group requests 2, and the node has 0 free."
 look again: 15s

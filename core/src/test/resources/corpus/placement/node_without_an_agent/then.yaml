@@ -1,26 +1,26 @@
 steps:
-  - write node record n208: room for epoch 1
+  - write node record n208: reserving capacity for epoch 1
     is: up in boot-1
     groups:
       - shop/orders-db
     allocations:
       - shop/orders-db epoch 1
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: FALSE Starting — db-0 is being let through
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Starting — db-0 is being let through
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Starting — db-0 is being released from the scheduling gate.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — db-0 is being released from the scheduling gate.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "counted, DELAYED NoAgent — nothing is heard of its agent: see the pods of the DaemonSet quorate-agent"
+  n202: "counted, DELAYED NoAgent — The agent on n202 does not report to the operator. Check the pods of the DaemonSet quorate-agent."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start on n202: NoAgent — nothing is heard of its agent: see the pods of the DaemonSet quorate-agent"
+  - "Start on n202: NoAgent — The agent on n202 does not report to the operator. Check the pods of the DaemonSet quorate-agent."
 look again: 15s

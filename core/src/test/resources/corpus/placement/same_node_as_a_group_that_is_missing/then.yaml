@@ -1,23 +1,23 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: "FALSE NoEligibleOwner — no owner can take over: n202 (must be on the node of shop/cache, which does not exist; create it, or take the constraint out), n208 (must be on the node of shop/cache, which does not exist; create it, or take the constraint out), n214 (must be on the node of shop/cache, which does not exist; create it, or take the constraint out)"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE NoEligibleOwner — no owner can take over: n202 (must be on the node of shop/cache, which does not exist; create it, or take the constraint out), n208 (must be on the node of shop/cache, which does not exist; create it, or take the constraint out), n214 (must be on the node of shop/cache, which does not exist; create it, or take the constraint out)"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE NoEligibleOwner — No owner can take over. Node n202 is excluded: the group must run on the same node as shop/cache, which does not exist. Create that group, or remove the constraint. Node n208 is excluded: the group must run on the same node as shop/cache, which does not exist. Create that group, or remove the constraint. Node n214 is excluded: the group must run on the same node as shop/cache, which does not exist. Create that group, or remove the constraint."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE NoEligibleOwner — No owner can take over. Node n202 is excluded: the group must run on the same node as shop/cache, which does not exist. Create that group, or remove the constraint. Node n208 is excluded: the group must run on the same node as shop/cache, which does not exist. Create that group, or remove the constraint. Node n214 is excluded: the group must run on the same node as shop/cache, which does not exist. Create that group, or remove the constraint."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "counted, IMPOSSIBLE NotWithGroup — must be on the node of shop/cache, which does not exist; create it, or take the constraint out"
-  n208: "counted, IMPOSSIBLE NotWithGroup — must be on the node of shop/cache, which does not exist; create it, or take the constraint out"
-  n214: "counted, IMPOSSIBLE NotWithGroup — must be on the node of shop/cache, which does not exist; create it, or take the constraint out"
+  n202: "counted, IMPOSSIBLE NotWithGroup — Node n202 is excluded: the group must run on the same node as shop/cache, which does not exist. Create that group, or remove the constraint."
+  n208: "counted, IMPOSSIBLE NotWithGroup — Node n208 is excluded: the group must run on the same node as shop/cache, which does not exist. Create that group, or remove the constraint."
+  n214: "counted, IMPOSSIBLE NotWithGroup — Node n214 is excluded: the group must run on the same node as shop/cache, which does not exist. Create that group, or remove the constraint."
 not done:
-  - "Start: NoEligibleOwner — no owner can take over: n202 (must be on the node of shop/cache, which does not exist; create it, or take the constraint out), n208 (must be on the node of shop/cache, which does not exist; create it, or take the constraint out), n214 (must be on the node of shop/cache, which does not exist; create it, or take the constraint out)"
-  - "Start on n202: NotWithGroup — must be on the node of shop/cache, which does not exist; create it, or take the constraint out"
-  - "Start on n208: NotWithGroup — must be on the node of shop/cache, which does not exist; create it, or take the constraint out"
-  - "Start on n214: NotWithGroup — must be on the node of shop/cache, which does not exist; create it, or take the constraint out"
+  - "Start: NoEligibleOwner — No owner can take over. Node n202 is excluded: the group must run on the same node as shop/cache, which does not exist. Create that group, or remove the constraint. Node n208 is excluded: the group must run on the same node as shop/cache, which does not exist. Create that group, or remove the constraint. Node n214 is excluded: the group must run on the same node as shop/cache, which does not exist. Create that group, or remove the constraint."
+  - "Start on n202: NotWithGroup — Node n202 is excluded: the group must run on the same node as shop/cache, which does not exist. Create that group, or remove the constraint."
+  - "Start on n208: NotWithGroup — Node n208 is excluded: the group must run on the same node as shop/cache, which does not exist. Create that group, or remove the constraint."
+  - "Start on n214: NotWithGroup — Node n214 is excluded: the group must run on the same node as shop/cache, which does not exist. Create that group, or remove the constraint."
 look again: 15s

@@ -1,19 +1,19 @@
 steps:
-  - write node record n202: room for epoch 1
+  - write node record n202: reserving capacity for epoch 1
     is: up in boot-1
     groups:
       - shop/orders-db
     allocations:
       - shop/orders-db epoch 1
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: FALSE Starting — db-0 is being let through
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Starting — db-0 is being let through
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Starting — db-0 is being released from the scheduling gate.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — db-0 is being released from the scheduling gate.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive

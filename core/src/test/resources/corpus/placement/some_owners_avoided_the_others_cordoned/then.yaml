@@ -1,23 +1,23 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: "FALSE NoEligibleOwner — no owner can take over: n202 (3 failures of main; avoided until 2026-11-23T12:01:00Z), n208 (cordoned: votes, but is not made active), n214 (cordoned: votes, but is not made active)"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE NoEligibleOwner — no owner can take over: n202 (3 failures of main; avoided until 2026-11-23T12:01:00Z), n208 (cordoned: votes, but is not made active), n214 (cordoned: votes, but is not made active)"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE NoEligibleOwner — No owner can take over. Node n202 is avoided until 2026-11-23T12:01:00Z (3 failures of main). Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE NoEligibleOwner — No owner can take over. Node n202 is avoided until 2026-11-23T12:01:00Z (3 failures of main). Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "counted, DELAYED Avoided — 3 failures of main; avoided until 2026-11-23T12:01:00Z"
-  n208: "counted, IMPOSSIBLE Cordoned — cordoned: votes, but is not made active"
-  n214: "counted, IMPOSSIBLE Cordoned — cordoned: votes, but is not made active"
+  n202: "counted, DELAYED Avoided — Node n202 is avoided until 2026-11-23T12:01:00Z (3 failures of main)."
+  n208: "counted, IMPOSSIBLE Cordoned — Node n208 is cordoned: it counts toward quorum, but the group does not start there."
+  n214: "counted, IMPOSSIBLE Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 not done:
-  - "Start: NoEligibleOwner — no owner can take over: n202 (3 failures of main; avoided until 2026-11-23T12:01:00Z), n208 (cordoned: votes, but is not made active), n214 (cordoned: votes, but is not made active)"
-  - "Start on n202: Avoided — 3 failures of main; avoided until 2026-11-23T12:01:00Z"
-  - "Start on n208: Cordoned — cordoned: votes, but is not made active"
-  - "Start on n214: Cordoned — cordoned: votes, but is not made active"
+  - "Start: NoEligibleOwner — No owner can take over. Node n202 is avoided until 2026-11-23T12:01:00Z (3 failures of main). Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+  - "Start on n202: Avoided — Node n202 is avoided until 2026-11-23T12:01:00Z (3 failures of main)."
+  - "Start on n208: Cordoned — Node n208 is cordoned: it counts toward quorum, but the group does not start there."
+  - "Start on n214: Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 look again: 15s

@@ -1,13 +1,13 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: "FALSE WaitsForGroup — starts after group shop/ledgr, which does not exist; create it, or take the constraint out"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE WaitsForGroup — starts after group shop/ledgr, which does not exist; create it, or take the constraint out"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE WaitsForGroup — The group starts after group shop/ledgr, which does not exist. Create that group, or remove the constraint."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE WaitsForGroup — The group starts after group shop/ledgr, which does not exist. Create that group, or remove the constraint."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -16,5 +16,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: WaitsForGroup — starts after group shop/ledgr, which does not exist; create it, or take the constraint out"
+  - "Start: WaitsForGroup — The group starts after group shop/ledgr, which does not exist. Create that group, or remove the constraint."
 look again: 15s

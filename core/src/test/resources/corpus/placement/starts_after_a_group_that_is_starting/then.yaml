@@ -1,13 +1,13 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: "FALSE WaitsForGroup — starts after group shop/ledger, which is not active and ready"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE WaitsForGroup — starts after group shop/ledger, which is not active and ready"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE WaitsForGroup — The group starts after group shop/ledger, which is not active and ready yet."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE WaitsForGroup — The group starts after group shop/ledger, which is not active and ready yet."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -16,5 +16,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: WaitsForGroup — starts after group shop/ledger, which is not active and ready"
+  - "Start: WaitsForGroup — The group starts after group shop/ledger, which is not active and ready yet."
 look again: 15s

@@ -1,21 +1,21 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: "FALSE Contradiction — must be on the node of shop/cache, and shop/cache must not be with shop/orders-db; take one of these out of spec.constraints"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE Contradiction — must be on the node of shop/cache, and shop/cache must not be with shop/orders-db; take one of these out of spec.constraints"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE Contradiction — The group must run on the same node as shop/cache, but shop/cache must not share a node with shop/orders-db. Remove one of these constraints from spec.constraints."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE Contradiction — The group must run on the same node as shop/cache, but shop/cache must not share a node with shop/orders-db. Remove one of these constraints from spec.constraints."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
-  Stalled: "TRUE Contradiction — must be on the node of shop/cache, and shop/cache must not be with shop/orders-db; take one of these out of spec.constraints"
+  Stalled: "TRUE Contradiction — The group must run on the same node as shop/cache, but shop/cache must not share a node with shop/orders-db. Remove one of these constraints from spec.constraints."
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "counted, IMPOSSIBLE NotWithGroup — must be on the node of shop/cache, which is on n208"
+  n202: "counted, IMPOSSIBLE NotWithGroup — Node n202 is excluded: the group must run on the same node as shop/cache, which is on n208."
   n208: "counted, READY Eligible"
-  n214: "counted, IMPOSSIBLE NotWithGroup — must be on the node of shop/cache, which is on n208"
+  n214: "counted, IMPOSSIBLE NotWithGroup — Node n214 is excluded: the group must run on the same node as shop/cache, which is on n208."
 not done:
-  - "Start: Contradiction — must be on the node of shop/cache, and shop/cache must not be with shop/orders-db; take one of these out of spec.constraints"
-  - "Start on n202: NotWithGroup — must be on the node of shop/cache, which is on n208"
+  - "Start: Contradiction — The group must run on the same node as shop/cache, but shop/cache must not share a node with shop/orders-db. Remove one of these constraints from spec.constraints."
+  - "Start on n202: NotWithGroup — Node n202 is excluded: the group must run on the same node as shop/cache, which is on n208."
 look again: 15s

@@ -1,20 +1,20 @@
 steps: []
-verdict: "OPEN — 1 of 3 owners online, 2 needed; missing: n208 (silent together with most nodes, not believed yet), n214 (silent together with most nodes, not believed yet)"
+verdict: "OPEN — The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats, like most nodes; not treated as failed yet), n214 (no heartbeats, like most nodes; not treated as failed yet)."
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — active on n202 under epoch 1
-  Quorate: "UNKNOWN OperatorBlind — 1 of 3 owners online, 2 needed; missing: n208 (silent together with most nodes, not believed yet), n214 (silent together with most nodes, not believed yet); nothing is started or stopped until that is decided"
-  Active: TRUE InstancesReady — db-0 is ready on n202
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Active — The group is active on n202 under epoch 1.
+  Quorate: "UNKNOWN OperatorBlind — The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats, like most nodes; not treated as failed yet), n214 (no heartbeats, like most nodes; not treated as failed yet). Nothing is started or stopped until it is clear whether the group has quorum."
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE OperatorBlind
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NotQuorate — 1 of 3 owners online, 2 needed; missing: n208 (silent together with most nodes, not believed yet), n214 (silent together with most nodes, not believed yet)"
+  ReadyToFailOver: "FALSE NotQuorate — The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats, like most nodes; not treated as failed yet), n214 (no heartbeats, like most nodes; not treated as failed yet)."
 votes:
   n202: "counted, ACTIVE Claimed"
-  n208: "missing, IMPOSSIBLE MostNodesSilent — silent together with most nodes, not believed yet; boot id boot-1"
-  n214: "missing, IMPOSSIBLE MostNodesSilent — silent together with most nodes, not believed yet; boot id boot-1"
+  n208: "missing, IMPOSSIBLE MostNodesSilent — Node n208 stopped sending heartbeats together with most nodes, so it is not treated as failed yet. Its boot ID is boot-1."
+  n214: "missing, IMPOSSIBLE MostNodesSilent — Node n214 stopped sending heartbeats together with most nodes, so it is not treated as failed yet. Its boot ID is boot-1."
 not done:
-  - "Start: Waiting — waits for quorum: 1 of 3 owners online, 2 needed; missing: n208 (silent together with most nodes, not believed yet), n214 (silent together with most nodes, not believed yet)"
+  - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats, like most nodes; not treated as failed yet), n214 (no heartbeats, like most nodes; not treated as failed yet)."
 look again: 40s

@@ -1,20 +1,20 @@
 steps: []
-verdict: "OPEN — 2 of 3 owners online: the expression has not been evaluated for these owners; missing: n214 (Lease silent)"
+verdict: "OPEN — The group has 2 of 3 owners online (the expression has not been evaluated for these owners). Missing: n214 (no heartbeats)."
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — active on n202 under epoch 1
-  Quorate: "UNKNOWN VotesUndecided — 2 of 3 owners online: the expression has not been evaluated for these owners; missing: n214 (Lease silent); nothing is started or stopped until that is decided"
-  Active: TRUE InstancesReady — db-0 is ready on n202
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Active — The group is active on n202 under epoch 1.
+  Quorate: "UNKNOWN VotesUndecided — The group has 2 of 3 owners online (the expression has not been evaluated for these owners). Missing: n214 (no heartbeats). Nothing is started or stopped until it is clear whether the group has quorum."
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE VotesUndecided
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NotQuorate — 2 of 3 owners online: the expression has not been evaluated for these owners; missing: n214 (Lease silent)"
+  ReadyToFailOver: "FALSE NotQuorate — The group has 2 of 3 owners online (the expression has not been evaluated for these owners). Missing: n214 (no heartbeats)."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
-  n214: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n214: "missing, IMPOSSIBLE NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 not done:
-  - "Start: Waiting — waits for quorum: 2 of 3 owners online: the expression has not been evaluated for these owners; missing: n214 (Lease silent)"
+  - "Start: Waiting — Nothing starts without quorum. The group has 2 of 3 owners online (the expression has not been evaluated for these owners). Missing: n214 (no heartbeats)."
 look again: on the next event

@@ -1,20 +1,20 @@
 steps: []
-verdict: "OPEN — 2 of 3 owners online: no owner with the label storage=array is online; missing: n214 (not Ready, for less than the grace period)"
+verdict: "OPEN — The group has 2 of 3 owners online (no owner with the label storage=array is online). Missing: n214 (not Ready, within the grace period)."
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — active on n202 under epoch 1
-  Quorate: "UNKNOWN VotesUndecided — 2 of 3 owners online: no owner with the label storage=array is online; missing: n214 (not Ready, for less than the grace period); nothing is started or stopped until that is decided"
-  Active: TRUE InstancesReady — db-0 is ready on n202
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Active — The group is active on n202 under epoch 1.
+  Quorate: "UNKNOWN VotesUndecided — The group has 2 of 3 owners online (no owner with the label storage=array is online). Missing: n214 (not Ready, within the grace period). Nothing is started or stopped until it is clear whether the group has quorum."
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE VotesUndecided
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NotQuorate — 2 of 3 owners online: no owner with the label storage=array is online; missing: n214 (not Ready, for less than the grace period)"
+  ReadyToFailOver: "FALSE NotQuorate — The group has 2 of 3 owners online (no owner with the label storage=array is online). Missing: n214 (not Ready, within the grace period)."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
-  n214: "missing, IMPOSSIBLE NotReady — not Ready, for less than the grace period; boot id boot-1"
+  n214: "missing, IMPOSSIBLE NotReady — Node n214 is not Ready, but its grace period has not expired yet. Its boot ID is boot-1."
 not done:
-  - "Start: Waiting — waits for quorum: 2 of 3 owners online: no owner with the label storage=array is online; missing: n214 (not Ready, for less than the grace period)"
+  - "Start: Waiting — Nothing starts without quorum. The group has 2 of 3 owners online (no owner with the label storage=array is online). Missing: n214 (not Ready, within the grace period)."
 look again: 15s

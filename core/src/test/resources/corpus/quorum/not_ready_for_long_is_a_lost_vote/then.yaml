@@ -1,26 +1,26 @@
 steps:
-  - write group record: "Released: the claim on n202 ends, QuorumLost"
+  - write group record: "Released: The group released its claim on n202 because quorum was lost (QuorumLost)."
     epoch: 1
     owners: "n202, n208, n214"
     claim: released n202 in boot-1 because QuorumLost
     instances:
       - "db-0 on n202, epoch 1, admitted"
-verdict: "NO — 1 of 3 owners online, 2 needed; missing: n208 (not Ready), n214 (not Ready)"
+verdict: "NO — The group has 1 of 3 owners online and needs 2. Missing: n208 (not Ready), n214 (not Ready)."
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: "FALSE VotesMissing — 1 of 3 owners online, 2 needed; missing: n208 (not Ready), n214 (not Ready)"
-  Quorate: "FALSE VotesMissing — 1 of 3 owners online, 2 needed; missing: n208 (not Ready), n214 (not Ready)"
-  Active: TRUE InstancesReady — db-0 is ready on n202
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
-  Suspended: FALSE StopNotProven — db-0 on n202 may be running; the stop is not proven yet
+  Ready: "FALSE VotesMissing — The group has 1 of 3 owners online and needs 2. Missing: n208 (not Ready), n214 (not Ready)."
+  Quorate: "FALSE VotesMissing — The group has 1 of 3 owners online and needs 2. Missing: n208 (not Ready), n214 (not Ready)."
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
+  Suspended: "FALSE StopNotProven — db-0 on n202 may still be running. Quorum is lost, but the stop is not proven yet."
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NotQuorate — 1 of 3 owners online, 2 needed; missing: n208 (not Ready), n214 (not Ready)"
+  ReadyToFailOver: "FALSE NotQuorate — The group has 1 of 3 owners online and needs 2. Missing: n208 (not Ready), n214 (not Ready)."
 votes:
   n202: "counted, ACTIVE Claimed"
-  n208: "missing, IMPOSSIBLE NotReady — not Ready; boot id boot-1"
-  n214: "missing, IMPOSSIBLE NotReady — not Ready; boot id boot-1"
+  n208: "missing, IMPOSSIBLE NotReady — Node n208 is not Ready. Its boot ID is boot-1."
+  n214: "missing, IMPOSSIBLE NotReady — Node n214 is not Ready. Its boot ID is boot-1."
 not done:
-  - "Start: Waiting — waits for quorum: 1 of 3 owners online, 2 needed; missing: n208 (not Ready), n214 (not Ready)"
+  - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n208 (not Ready), n214 (not Ready)."
 look again: 15s

@@ -1,20 +1,20 @@
 steps: []
-verdict: "OPEN — 1 of 3 owners online, 2 needed; missing: n208 (not Ready, for less than the grace period), n214 (not Ready, for less than the grace period)"
+verdict: "OPEN — The group has 1 of 3 owners online and needs 2. Missing: n208 (not Ready, within the grace period), n214 (not Ready, within the grace period)."
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — active on n202 under epoch 1
-  Quorate: "UNKNOWN VotesUndecided — 1 of 3 owners online, 2 needed; missing: n208 (not Ready, for less than the grace period), n214 (not Ready, for less than the grace period); nothing is started or stopped until that is decided"
-  Active: TRUE InstancesReady — db-0 is ready on n202
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Active — The group is active on n202 under epoch 1.
+  Quorate: "UNKNOWN VotesUndecided — The group has 1 of 3 owners online and needs 2. Missing: n208 (not Ready, within the grace period), n214 (not Ready, within the grace period). Nothing is started or stopped until it is clear whether the group has quorum."
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE VotesUndecided
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NotQuorate — 1 of 3 owners online, 2 needed; missing: n208 (not Ready, for less than the grace period), n214 (not Ready, for less than the grace period)"
+  ReadyToFailOver: "FALSE NotQuorate — The group has 1 of 3 owners online and needs 2. Missing: n208 (not Ready, within the grace period), n214 (not Ready, within the grace period)."
 votes:
   n202: "counted, ACTIVE Claimed"
-  n208: "missing, IMPOSSIBLE NotReady — not Ready, for less than the grace period; boot id boot-1"
-  n214: "missing, IMPOSSIBLE NotReady — not Ready, for less than the grace period; boot id boot-1"
+  n208: "missing, IMPOSSIBLE NotReady — Node n208 is not Ready, but its grace period has not expired yet. Its boot ID is boot-1."
+  n214: "missing, IMPOSSIBLE NotReady — Node n214 is not Ready, but its grace period has not expired yet. Its boot ID is boot-1."
 not done:
-  - "Start: Waiting — waits for quorum: 1 of 3 owners online, 2 needed; missing: n208 (not Ready, for less than the grace period), n214 (not Ready, for less than the grace period)"
+  - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n208 (not Ready, within the grace period), n214 (not Ready, within the grace period)."
 look again: 15s

@@ -1,27 +1,27 @@
 steps:
-  - write group record: "Released: the claim on n202 ends, QuorumLost"
+  - write group record: "Released: The group released its claim on n202 because quorum was lost (QuorumLost)."
     epoch: 1
     owners: "n202, n208"
     claim: released n202 in boot-1 because QuorumLost
     instances:
       - "db-0 on n202, epoch 1, admitted"
-verdict: "NO — 0 of 2 owners online, 1 needed; missing: n202 (Lease silent), n208 (Lease silent)"
+verdict: "NO — The group has 0 of 2 owners online and needs 1. Missing: n202 (no heartbeats), n208 (no heartbeats)."
 active: "n202, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE VotesMissing — 0 of 2 owners online, 1 needed; missing: n202 (Lease silent), n208 (Lease silent)"
-  Quorate: "FALSE VotesMissing — 0 of 2 owners online, 1 needed; missing: n202 (Lease silent), n208 (Lease silent)"
-  Active: UNKNOWN NodeSilent — n202 sends no heartbeats
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (Lease silent).
-  Suspended: FALSE StopNotProven — db-0 on n202 may be running; the stop is not proven yet
+  Ready: "FALSE VotesMissing — The group has 0 of 2 owners online and needs 1. Missing: n202 (no heartbeats), n208 (no heartbeats)."
+  Quorate: "FALSE VotesMissing — The group has 0 of 2 owners online and needs 1. Missing: n202 (no heartbeats), n208 (no heartbeats)."
+  Active: UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals).
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
+  Suspended: "FALSE StopNotProven — db-0 on n202 may still be running. Quorum is lost, but the stop is not proven yet."
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NotQuorate — 0 of 2 owners online, 1 needed; missing: n202 (Lease silent), n208 (Lease silent)"
+  ReadyToFailOver: "FALSE NotQuorate — The group has 0 of 2 owners online and needs 1. Missing: n202 (no heartbeats), n208 (no heartbeats)."
 votes:
-  n202: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
-  n208: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  n208: "missing, IMPOSSIBLE NodeSilent — Node n208 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: Waiting — waits for quorum: 0 of 2 owners online, 1 needed; missing: n202 (Lease silent), n208 (Lease silent)"
+  - "Start: Waiting — Nothing starts without quorum. The group has 0 of 2 owners online and needs 1. Missing: n202 (no heartbeats), n208 (no heartbeats)."
 look again: 15s

@@ -1,15 +1,15 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 2"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still run on n202 (online), db-0 may still run on n208 (online). Its object is gone without proof (finalizer removed?). Switch n202 off, make sure that it is off, then: kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute, or: kubectl quorate confirm-stopped n202 --boot-id boot-1"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE EvidenceMissing — db-0 may still run on n202 (online), db-0 may still run on n208 (online)."
-  Exclusive: "FALSE EvidenceMissing — db-0 may still run on n202 (online), db-0 may still run on n208 (online)."
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (online). db-0 may still be running on n208 (online). The Pod object was removed without proof that the pod stopped; its finalizer may have been removed by hand. Power off n202. Make sure that the machine is off, then run `kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE EvidenceMissing — db-0 may still be running on n202 (online). db-0 may still be running on n208 (online). The group does not start again until the stop is proven; the next owner is n202.
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (online). db-0 may still be running on n208 (online).
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still run on n202 (online), db-0 may still run on n208 (online). Its object is gone without proof (finalizer removed?). Switch n202 off, make sure that it is off, then: kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute, or: kubectl quorate confirm-stopped n202 --boot-id boot-1"
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (online). db-0 may still be running on n208 (online). The Pod object was removed without proof that the pod stopped; its finalizer may have been removed by hand. Power off n202. Make sure that the machine is off, then run `kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
   ReadyToFailOver: FALSE NotActive
 votes:
   n202: "counted, READY Eligible"
@@ -19,5 +19,5 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
   - "db-0 on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: Contradiction — several instances may be running and nothing says which is right"
+  - "Start: Contradiction — Several instances may be running, and Quorate cannot tell which one is right."
 look again: 15s

@@ -1,5 +1,5 @@
 steps:
-  - write group record: "Rebuilt: all that may run is of one claim"
+  - write group record: "Rebuilt: The group's record was rebuilt because all pods that may be running now belong to one claim."
     epoch: 5
     owners: "n202, n208, n214"
     claim: held n202 in boot-1 because Rebuilt
@@ -8,15 +8,15 @@ steps:
       - "db-b on n208, epoch 4, stopped by StopProof"
     history:
       - 5 Rebuild to n202 because Rebuilt
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 4"
 resources:
   - "main: db-a Stopping"
 conditions:
-  Ready: FALSE Stopping — db-a on n202 is being stopped
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Stopping — db-a on n202 is being stopped
-  Exclusive: FALSE EvidenceMissing — db-a may still run on n202 (online).
+  Ready: FALSE Stopping — db-a on n202 is being stopped.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Stopping — db-a on n202 is being stopped.
+  Exclusive: FALSE EvidenceMissing — db-a may still be running on n202 (online).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -27,5 +27,5 @@ votes:
 in doubt:
   - "db-a on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: EvidenceMissing — db-a on n202 is not proven stopped"
+  - "Start: EvidenceMissing — There is no proof yet that db-a on n202 stopped."
 look again: 15s

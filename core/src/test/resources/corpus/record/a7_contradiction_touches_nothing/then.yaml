@@ -1,15 +1,15 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 4"
 resources:
   - "main: db-a InDoubt"
 conditions:
-  Ready: "FALSE Contradiction — several instances may be running and nothing says which is right: db-a on n202, db-b on n208; stop all but one: kubectl -n shop delete pod NAME"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE EvidenceMissing — db-a may still run on n202 (online), db-b may still run on n208 (online)."
-  Exclusive: "FALSE EvidenceMissing — db-a may still run on n202 (online), db-b may still run on n208 (online)."
+  Ready: "FALSE Contradiction — Several instances may be running, and Quorate cannot tell which one is right: db-a on n202, db-b on n208. Stop all but one with `kubectl -n shop delete pod NAME`."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE EvidenceMissing — db-a may still be running on n202 (online). db-b may still be running on n208 (online). The group does not start again until the stop is proven; the next owner is n202.
+  Exclusive: FALSE EvidenceMissing — db-a may still be running on n202 (online). db-b may still be running on n208 (online).
   Suspended: FALSE Quorate
-  Stalled: "TRUE Contradiction — several instances may be running and nothing says which is right: db-a on n202, db-b on n208; stop all but one: kubectl -n shop delete pod NAME"
+  Stalled: "TRUE Contradiction — Several instances may be running, and Quorate cannot tell which one is right: db-a on n202, db-b on n208. Stop all but one with `kubectl -n shop delete pod NAME`."
   ReadyToFailOver: FALSE NotActive
 votes:
   n202: "counted, READY Eligible"
@@ -19,5 +19,5 @@ in doubt:
   - "db-a on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
   - "db-b on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: Contradiction — several instances may be running and nothing says which is right"
+  - "Start: Contradiction — Several instances may be running, and Quorate cannot tell which one is right."
 look again: 15s

@@ -1,19 +1,19 @@
 steps:
-  - write group record: "Rebuilt: there is no group record, and there has been epoch 4"
+  - write group record: "Rebuilt: The group's record was rebuilt because it was missing, although the group had reached epoch 4."
     epoch: 4
     owners: "n202, n208, n214"
     claim: none
     instances:
       - "db-a on n202, epoch 3, admitted"
       - "db-b on n208, epoch 4, admitted"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 4"
 resources: []
 conditions:
-  Ready: "FALSE RecordLost — db-a on n202, db-b on n208 may be running, and the group's record does not know it"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "UNKNOWN RecordLost — db-a on n202, db-b on n208 may be running, and the group's record does not know it"
-  Exclusive: "FALSE EvidenceMissing — db-a on n202, db-b on n208 may be running, and the group's record does not know it"
+  Ready: "FALSE RecordLost — db-a on n202, db-b on n208 may be running without an entry in the group's record."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "UNKNOWN RecordLost — db-a on n202, db-b on n208 may be running without an entry in the group's record."
+  Exclusive: "FALSE EvidenceMissing — db-a on n202, db-b on n208 may be running without an entry in the group's record."
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -22,5 +22,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: Waiting — waits until the group's record knows of db-a on n202, db-b on n208, which may be running"
+  - "Start: Waiting — The group waits until its record lists db-a on n202, db-b on n208, which may be running."
 look again: 15s

@@ -1,14 +1,14 @@
 steps:
-  - delete db-1: "TakenBack: the group record was lost"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+  - delete db-1: "TakenBack: the group's record was lost before the pod started"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 3"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: "FALSE Starting — db-0 is being let through; db-1 waits at the gate: StatefulSet db removes it once db-0 is ready"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE Starting — db-0 is being let through; db-1 waits at the gate: StatefulSet db removes it once db-0 is ready"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Starting — db-0 is being released from the scheduling gate. Pod db-1 is held at the scheduling gate (StatefulSet db removes it once db-0 is ready).
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — db-0 is being released from the scheduling gate. Pod db-1 is held at the scheduling gate (StatefulSet db removes it once db-0 is ready).
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive

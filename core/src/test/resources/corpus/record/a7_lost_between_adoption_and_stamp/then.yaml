@@ -1,5 +1,5 @@
 steps:
-  - write group record: "Rebuilt: the group record says epoch 0, and there has been epoch 1"
+  - write group record: "Rebuilt: The group's record was rebuilt because it was at epoch 0, although the group had reached epoch 1."
     epoch: 1
     owners: "n202, n208, n214"
     claim: held n202 in boot-1 because Rebuilt
@@ -7,15 +7,15 @@ steps:
       - "db-0 on n202, epoch 1, admitted"
     history:
       - 1 Rebuild to n202 because Rebuilt
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE RecordLost — db-0 on n202 may be running, and the group's record does not know it"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "UNKNOWN RecordLost — db-0 on n202 may be running, and the group's record does not know it"
-  Exclusive: "FALSE EvidenceMissing — db-0 on n202 may be running, and the group's record does not know it"
+  Ready: FALSE RecordLost — db-0 on n202 may be running without an entry in the group's record.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: UNKNOWN RecordLost — db-0 on n202 may be running without an entry in the group's record.
+  Exclusive: FALSE EvidenceMissing — db-0 on n202 may be running without an entry in the group's record.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -26,5 +26,5 @@ votes:
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: Waiting — waits until the group's record knows of db-0 on n202, which may be running"
+  - "Start: Waiting — The group waits until its record lists db-0 on n202, which may be running."
 look again: 15s

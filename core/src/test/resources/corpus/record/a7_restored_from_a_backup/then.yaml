@@ -1,5 +1,5 @@
 steps:
-  - write group record: "Rebuilt: the group record says epoch 2, and there has been epoch 4"
+  - write group record: "Rebuilt: The group's record was rebuilt because it was at epoch 2, although the group had reached epoch 4."
     epoch: 4
     owners: "n202, n208, n214"
     claim: held n202 in boot-1 because Rebuilt
@@ -7,22 +7,22 @@ steps:
       - "db-0 on n202, epoch 4, admitted"
     history:
       - 4 Rebuild to n202 because Rebuilt
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n208, epoch 4"
 resources: []
 conditions:
-  Ready: "FALSE RecordLost — db-0 on n202 may be running, and the group's record does not know it"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "UNKNOWN RecordLost — db-0 on n202 may be running, and the group's record does not know it"
-  Exclusive: "FALSE EvidenceMissing — db-0 on n202 may be running, and the group's record does not know it"
+  Ready: FALSE RecordLost — db-0 on n202 may be running without an entry in the group's record.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: UNKNOWN RecordLost — db-0 on n202 may be running without an entry in the group's record.
+  Exclusive: FALSE EvidenceMissing — db-0 on n202 may be running without an entry in the group's record.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE Waiting — if n208 were lost, the group could not start: waits until the group's record knows of db-0 on n202, which may be running"
+  ReadyToFailOver: "FALSE Waiting — If n208 failed, the group could not start elsewhere. The group waits until its record lists db-0 on n202, which may be running."
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, ACTIVE Claimed"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: Waiting — waits until the group's record knows of db-0 on n202, which may be running"
-  - "Failback to n202: FailbackNever — spec.failback.policy is Never"
+  - "Start: Waiting — The group waits until its record lists db-0 on n202, which may be running."
+  - "Failback to n202: FailbackNever — spec.failback.policy is Never."
 look again: 15s

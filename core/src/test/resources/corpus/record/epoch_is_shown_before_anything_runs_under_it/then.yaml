@@ -1,17 +1,17 @@
 steps:
-  - show epoch 4: before anything runs under it
-verdict: "YES — 3 of 3 owners online, 2 needed"
+  - show epoch 4: the status must show the epoch before a pod runs under it
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 4"
 resources:
   - "main: db-0 Starting"
 conditions:
-  Ready: FALSE Starting — db-0 starts on n202
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Starting — db-0 starts on n202
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Starting — db-0 is starting on n202.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — db-0 is starting on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"

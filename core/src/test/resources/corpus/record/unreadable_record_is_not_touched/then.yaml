@@ -1,10 +1,10 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 3"
 resources: []
 conditions:
   Ready: "FALSE RecordUnreadable — ConfigMap shop/quorate-group-orders-db: schema is 2, this version reads 1; upgrade the operator"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
   Active: "UNKNOWN RecordUnreadable — ConfigMap shop/quorate-group-orders-db: schema is 2, this version reads 1; upgrade the operator"
   Exclusive: "UNKNOWN RecordUnreadable — ConfigMap shop/quorate-group-orders-db: schema is 2, this version reads 1; upgrade the operator"
   Suspended: "UNKNOWN RecordUnreadable — ConfigMap shop/quorate-group-orders-db: schema is 2, this version reads 1; upgrade the operator"

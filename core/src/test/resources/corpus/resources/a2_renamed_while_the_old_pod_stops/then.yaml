@@ -1,16 +1,16 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "database: db-b Waiting"
 conditions:
-  Ready: FALSE EvidenceMissing — db-a on n202 is not proven stopped
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE EvidenceMissing — db-a on n202 is not proven stopped
-  Exclusive: FALSE EvidenceMissing — db-a may still run on n202 (online).
+  Ready: FALSE EvidenceMissing — There is no proof yet that db-a on n202 stopped.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE EvidenceMissing — There is no proof yet that db-a on n202 stopped.
+  Exclusive: FALSE EvidenceMissing — db-a may still be running on n202 (online).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
@@ -18,5 +18,5 @@ votes:
 in doubt:
   - "db-a on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: EvidenceMissing — db-a on n202 is not proven stopped"
+  - "Start: EvidenceMissing — There is no proof yet that db-a on n202 stopped."
 look again: 15s

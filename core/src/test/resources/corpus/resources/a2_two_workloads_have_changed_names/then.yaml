@@ -1,17 +1,17 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "db: db-a Stopping"
   - "exporter: db-b Waiting"
 conditions:
-  Ready: FALSE Stopping — db-a on n202 is being stopped
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Stopping — db-a on n202 is being stopped
-  Exclusive: FALSE EvidenceMissing — db-a may still run on n202 (online).
+  Ready: FALSE Stopping — db-a on n202 is being stopped.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Stopping — db-a on n202 is being stopped.
+  Exclusive: FALSE EvidenceMissing — db-a may still be running on n202 (online).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
@@ -19,5 +19,5 @@ votes:
 in doubt:
   - "db-a on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start of exporter: EvidenceMissing — db-a on n202 was made by the same workload, for resource db, and is not proven stopped"
+  - "Start of exporter: EvidenceMissing — db-a on n202 was created by the same workload for resource db and is not proven stopped yet."
 look again: 15s

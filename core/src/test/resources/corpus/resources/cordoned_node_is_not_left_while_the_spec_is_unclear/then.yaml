@@ -1,20 +1,20 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "exporter: exporter-0 Waiting"
 conditions:
-  Ready: "FALSE UnknownResource — db-0 on n202 is of resource db, which spec.resources does not name: name it there, or delete the pod"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE UnknownResource — db-0 on n202 is of resource db, which spec.resources does not name: name it there, or delete the pod"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE UnknownResource — db-0 on n202 belongs to resource db, which is not listed in spec.resources. Add the resource there, or delete the pod."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE UnknownResource — db-0 on n202 belongs to resource db, which is not listed in spec.resources. Add the resource there, or delete the pod."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
-  Stalled: "TRUE UnknownResource — db-0 on n202 is of resource db, which spec.resources does not name: name it there, or delete the pod"
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  Stalled: "TRUE UnknownResource — db-0 on n202 belongs to resource db, which is not listed in spec.resources. Add the resource there, or delete the pod."
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
-  n202: "counted, ACTIVE Cordoned — cordoned: what runs there stays; once drained or deleted, it starts on another owner"
+  n202: "counted, ACTIVE Cordoned — Node n202 is cordoned. Running pods stay there; once they are drained or deleted, the group starts on another owner."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: UnknownResource — db-0 on n202 is of resource db, which spec.resources does not name: name it there, or delete the pod"
+  - "Start: UnknownResource — db-0 on n202 belongs to resource db, which is not listed in spec.resources. Add the resource there, or delete the pod."
 look again: 15s

@@ -1,5 +1,5 @@
 steps:
-  - write group record: "Released: the claim on n202 ends, ApplicationFailures"
+  - write group record: "Released: The group released its claim on n202 because the application failed too often on n202 (ApplicationFailures)."
     epoch: 1
     owners: "n202, n208, n214"
     claim: released n202 in boot-1 because ApplicationFailures
@@ -8,19 +8,19 @@ steps:
       - "exporter exporter-0 on n202, epoch 1, admitted"
     avoided:
       - "n202 until 2026-11-23T12:30:00Z, 3 failures of exporter since 2026-11-23T11:56:00Z"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "db: db-0 Ready"
   - "exporter: exporter-0 Starting"
 conditions:
-  Ready: "FALSE InstanceNotReady — exporter-0 on n202 is not ready; it stays there: a Relocation moves it, or spec.failover.notReadyFor"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE InstanceNotReady — exporter-0 on n202 is not ready; it stays there: a Relocation moves it, or spec.failover.notReadyFor"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE InstanceNotReady — exporter-0 on n202 is not ready. The pod stays on this node. To move it, create a Relocation or set spec.failover.notReadyFor."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE InstanceNotReady — exporter-0 on n202 is not ready. The pod stays on this node. To move it, create a Relocation or set spec.failover.notReadyFor."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"

@@ -1,20 +1,20 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n208, epoch 2"
 resources: []
 conditions:
-  Ready: "FALSE UnknownResource — db-0 on n208 is of resource db, which spec.resources does not name: name it there, or delete the pod"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE UnknownResource — db-0 on n208 is of resource db, which spec.resources does not name: name it there, or delete the pod"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE UnknownResource — db-0 on n208 belongs to resource db, which is not listed in spec.resources. Add the resource there, or delete the pod."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE UnknownResource — db-0 on n208 belongs to resource db, which is not listed in spec.resources. Add the resource there, or delete the pod."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoWorkload — if n208 were lost, the group could not start: no pod waits at the gate: label the pod template of one StatefulSet, Deployment or Job quorate.io/group: orders-db, quorate.io/resource: database; db-0 is of resource db, which spec.resources does not name"
+  ReadyToFailOver: "FALSE NoWorkload — If n208 failed, the group could not start elsewhere. No pod of the group is waiting at the scheduling gate. Label the pod template of one StatefulSet, Deployment or Job with `quorate.io/group: orders-db` and `quorate.io/resource: database`. db-0 belongs to resource db, which is not listed in spec.resources."
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, ACTIVE Claimed"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: UnknownResource — db-0 on n208 is of resource db, which spec.resources does not name: name it there, or delete the pod"
-  - "Failback to n202: UnknownResource — db-0 on n208 is of resource db, which spec.resources does not name: name it there, or delete the pod"
+  - "Start: UnknownResource — db-0 on n208 belongs to resource db, which is not listed in spec.resources. Add the resource there, or delete the pod."
+  - "Failback to n202: UnknownResource — db-0 on n208 belongs to resource db, which is not listed in spec.resources. Add the resource there, or delete the pod."
 look again: 15s

@@ -1,20 +1,20 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "db: db-0 Ready"
 conditions:
-  Ready: "FALSE NoWorkload — no pod waits at the gate: label the pod template of one StatefulSet, Deployment or Job quorate.io/group: orders-db, quorate.io/resource: exporter"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE NoWorkload — no pod waits at the gate: label the pod template of one StatefulSet, Deployment or Job quorate.io/group: orders-db, quorate.io/resource: exporter"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE NoWorkload — No pod of the group is waiting at the scheduling gate. Label the pod template of one StatefulSet, Deployment or Job with `quorate.io/group: orders-db` and `quorate.io/resource: exporter`."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE NoWorkload — No pod of the group is waiting at the scheduling gate. Label the pod template of one StatefulSet, Deployment or Job with `quorate.io/group: orders-db` and `quorate.io/resource: exporter`."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of exporter: NoWorkload — no pod waits at the gate: label the pod template of one StatefulSet, Deployment or Job quorate.io/group: orders-db, quorate.io/resource: exporter"
+  - "Start of exporter: NoWorkload — No pod of the group is waiting at the scheduling gate. Label the pod template of one StatefulSet, Deployment or Job with `quorate.io/group: orders-db` and `quorate.io/resource: exporter`."
 look again: 15s

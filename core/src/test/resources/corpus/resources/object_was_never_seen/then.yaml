@@ -1,14 +1,14 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
-  - "data: Waiting — not seen"
-  - "db: db-0 Waiting — db starts after data"
+  - "data: Waiting — the object has not been read yet"
+  - "db: db-0 Waiting — Resource db waits for these resources to be ready: data."
 conditions:
-  Ready: FALSE WaitsForResource — db starts after data
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE WaitsForResource — db starts after data
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE WaitsForResource — Resource db waits for these resources to be ready: data."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE WaitsForResource — Resource db waits for these resources to be ready: data."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -17,5 +17,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of db: WaitsForResource — db starts after data"
+  - "Start of db: WaitsForResource — Resource db waits for these resources to be ready: data."
 look again: 2s

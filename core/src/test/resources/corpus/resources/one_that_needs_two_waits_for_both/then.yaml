@@ -1,22 +1,22 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "db: db-0 Ready"
   - "cache: cache-0 Starting — ImagePullBackOff"
-  - "web: web-0 Waiting — web starts after cache"
+  - "web: web-0 Waiting — Resource web waits for these resources to be ready: cache."
 conditions:
-  Ready: "FALSE Starting — cache-0 starts on n202: ImagePullBackOff"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE Starting — cache-0 starts on n202: ImagePullBackOff"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Starting — cache-0 is starting on n202 (ImagePullBackOff).
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — cache-0 is starting on n202 (ImagePullBackOff).
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of web: WaitsForResource — web starts after cache"
+  - "Start of web: WaitsForResource — Resource web waits for these resources to be ready: cache."
 look again: 15s

@@ -1,14 +1,14 @@
 steps:
-  - delete exporter-0: Relocation
-verdict: "YES — 3 of 3 owners online, 2 needed"
+  - delete exporter-0: "Relocation: the group has released its claim on n202"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "db: db-0 Waiting"
 conditions:
-  Ready: FALSE Stopping — exporter-0 on n202 is being stopped
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Stopping — exporter-0 on n202 is being stopped
-  Exclusive: FALSE EvidenceMissing — exporter-0 may still run on n202 (online).
+  Ready: FALSE Stopping — exporter-0 on n202 is being stopped.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Stopping — exporter-0 on n202 is being stopped.
+  Exclusive: FALSE EvidenceMissing — exporter-0 may still be running on n202 (online).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -19,5 +19,5 @@ votes:
 in doubt:
   - "exporter-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: EvidenceMissing — exporter-0 on n202 is not proven stopped"
+  - "Start: EvidenceMissing — There is no proof yet that exporter-0 on n202 stopped."
 look again: 15s

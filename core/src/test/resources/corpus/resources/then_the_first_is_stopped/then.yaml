@@ -1,15 +1,15 @@
 steps:
-  - delete db-0: Stopped
-verdict: "YES — 3 of 3 owners online, 2 needed"
+  - delete db-0: "Stopped: the group has released its claim on n202"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 1"
 resources:
   - "db: db-0 Stopping"
-  - "exporter: exporter-0 Waiting — exporter starts after db"
+  - "exporter: exporter-0 Waiting — Resource exporter waits for these resources to be ready: db."
 conditions:
-  Ready: FALSE Stopping — db-0 on n202 is being stopped
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Stopping — db-0 on n202 is being stopped
-  Exclusive: FALSE EvidenceMissing — db-0 may still run on n202 (online).
+  Ready: FALSE Stopping — db-0 on n202 is being stopped.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Stopping — db-0 on n202 is being stopped.
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (online).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -20,5 +20,5 @@ votes:
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
-  - "Start: Stopped — spec.run is Stopped; not proven stopped yet: db-0"
+  - "Start: Stopped — spec.run is Stopped. There is no proof yet that db-0 stopped."
 look again: on the next event

@@ -1,17 +1,17 @@
 steps:
-  - hold web: before it is admitted
-verdict: "YES — 3 of 3 owners online, 2 needed"
+  - hold web: the pod needs the finalizer before it is admitted
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "main: web Waiting"
 conditions:
-  Ready: "FALSE Starting — web is being let through; hook waits at the gate: Job hook is another workload"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE Starting — web is being let through; hook waits at the gate: Job hook is another workload"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Starting — web is being released from the scheduling gate. Pod hook is held at the scheduling gate (Job hook is another workload).
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — web is being released from the scheduling gate. Pod hook is held at the scheduling gate (Job hook is another workload).
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"

@@ -1,16 +1,16 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — active on n202 under epoch 1
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: TRUE InstancesReady — db-0 is ready on n202
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: TRUE Active — The group is active on n202 under epoch 1.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoController — if n202 were lost, the group could not start: no controller would recreate the pod: run it under a StatefulSet, Deployment or Job"
+  ReadyToFailOver: "FALSE NoController — If n202 failed, the group could not start elsewhere. No controller would recreate the pod. Run it under a StatefulSet, Deployment or Job."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"

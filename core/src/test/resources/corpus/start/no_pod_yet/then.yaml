@@ -1,12 +1,12 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources: []
 conditions:
-  Ready: "FALSE NoWorkload — no pod waits at the gate: label the pod template of one StatefulSet, Deployment or Job quorate.io/group: orders-db"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE NoWorkload — no pod waits at the gate: label the pod template of one StatefulSet, Deployment or Job quorate.io/group: orders-db"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE NoWorkload — No pod of the group is waiting at the scheduling gate. Label the pod template of one StatefulSet, Deployment or Job with `quorate.io/group: orders-db`."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE NoWorkload — No pod of the group is waiting at the scheduling gate. Label the pod template of one StatefulSet, Deployment or Job with `quorate.io/group: orders-db`."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -15,5 +15,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of main: NoWorkload — no pod waits at the gate: label the pod template of one StatefulSet, Deployment or Job quorate.io/group: orders-db"
+  - "Start of main: NoWorkload — No pod of the group is waiting at the scheduling gate. Label the pod template of one StatefulSet, Deployment or Job with `quorate.io/group: orders-db`."
 look again: 15s

@@ -1,13 +1,13 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: "FALSE OtherGates — db-0 has other scheduling gates: example.com/quota; it is let through when they are gone"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE OtherGates — db-0 has other scheduling gates: example.com/quota; it is let through when they are gone"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE OtherGates — db-0 has other scheduling gates: example.com/quota. Quorate releases the pod once they are removed."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE OtherGates — db-0 has other scheduling gates: example.com/quota. Quorate releases the pod once they are removed."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -16,5 +16,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of main: OtherGates — db-0 has other scheduling gates: example.com/quota; it is let through when they are gone"
+  - "Start of main: OtherGates — db-0 has other scheduling gates: example.com/quota. Quorate releases the pod once they are removed."
 look again: 15s

@@ -1,17 +1,17 @@
 steps:
-  - write group record: "Created: the group has a record now"
+  - write group record: "Created: The group's record was created."
     epoch: 0
     owners: "n202, n208, n214"
     claim: none
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: FALSE Starting — db-0 is being let through
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Starting — db-0 is being let through
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Starting — db-0 is being released from the scheduling gate.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — db-0 is being released from the scheduling gate.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive

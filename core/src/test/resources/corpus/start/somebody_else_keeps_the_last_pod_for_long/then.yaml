@@ -1,19 +1,19 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "n202, epoch 1"
 resources: []
 conditions:
-  Ready: "FALSE PodKept — waits for the next pod of StatefulSet db; db-0 has stopped, and its object is kept by the finalizer example.com/backup: see to it that it is taken off"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE Waiting — waits for the next pod of StatefulSet db; db-0 has stopped, and its object is kept by the finalizer example.com/backup: see to it that it is taken off"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE PodKept — The group is waiting for StatefulSet db to create its next pod. db-0 has stopped, but its Pod object is kept by the finalizer example.com/backup. Make sure that the finalizer is removed."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE Waiting — The group is waiting for StatefulSet db to create its next pod. db-0 has stopped, but its Pod object is kept by the finalizer example.com/backup. Make sure that the finalizer is removed."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
-  Stalled: "TRUE PodKept — waits for the next pod of StatefulSet db; db-0 has stopped, and its object is kept by the finalizer example.com/backup: see to it that it is taken off"
-  ReadyToFailOver: "FALSE NoFencing — if n202 were lost, only a person could say that it is off: declare a FencingMethod that selects it"
+  Stalled: "TRUE PodKept — The group is waiting for StatefulSet db to create its next pod. db-0 has stopped, but its Pod object is kept by the finalizer example.com/backup. Make sure that the finalizer is removed."
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of main: Waiting — waits for the next pod of StatefulSet db; db-0 has stopped, and its object is kept by the finalizer example.com/backup: see to it that it is taken off"
+  - "Start of main: Waiting — The group is waiting for StatefulSet db to create its next pod. db-0 has stopped, but its Pod object is kept by the finalizer example.com/backup. Make sure that the finalizer is removed."
 look again: 15s

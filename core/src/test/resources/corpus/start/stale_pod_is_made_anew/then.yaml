@@ -1,13 +1,13 @@
 steps:
-  - delete db-0: "StaleRevision: its controller makes another revision by now"
-verdict: "YES — 3 of 3 owners online, 2 needed"
+  - delete db-0: "StaleRevision: its controller now creates pods of a different revision"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources: []
 conditions:
-  Ready: FALSE Waiting — waits for the next pod of StatefulSet db
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: FALSE Waiting — waits for the next pod of StatefulSet db
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: FALSE Waiting — The group is waiting for StatefulSet db to create its next pod.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Waiting — The group is waiting for StatefulSet db to create its next pod.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -16,5 +16,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of main: Waiting — waits for the next pod of StatefulSet db"
+  - "Start of main: Waiting — The group is waiting for StatefulSet db to create its next pod."
 look again: 15s

@@ -1,13 +1,13 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "main: db-a Waiting"
 conditions:
-  Ready: "FALSE SeveralPods — db-a, db-b wait at the gate, and only one may pass: bring the workload down to one replica"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE SeveralPods — db-a, db-b wait at the gate, and only one may pass: bring the workload down to one replica"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE SeveralPods — db-a, db-b are waiting at the scheduling gate, but only one pod may start. Scale the workload down to one replica."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE SeveralPods — db-a, db-b are waiting at the scheduling gate, but only one pod may start. Scale the workload down to one replica."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
@@ -16,5 +16,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of main: SeveralPods — db-a, db-b wait at the gate, and only one may pass: bring the workload down to one replica"
+  - "Start of main: SeveralPods — db-a, db-b are waiting at the scheduling gate, but only one pod may start. Scale the workload down to one replica."
 look again: 15s

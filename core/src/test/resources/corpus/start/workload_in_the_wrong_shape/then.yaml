@@ -1,20 +1,20 @@
 steps: []
-verdict: "YES — 3 of 3 owners online, 2 needed"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: "FALSE InvalidWorkload — Deployment db: spec.strategy.type is RollingUpdate; set it to Recreate"
-  Quorate: "TRUE Majority — 3 of 3 owners online, 2 needed"
-  Active: "FALSE InvalidWorkload — Deployment db: spec.strategy.type is RollingUpdate; set it to Recreate"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE InvalidWorkload — Deployment db: spec.strategy.type is RollingUpdate. set it to Recreate"
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE InvalidWorkload — Deployment db: spec.strategy.type is RollingUpdate. set it to Recreate"
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
-  Stalled: "TRUE InvalidWorkload — Deployment db: spec.strategy.type is RollingUpdate; set it to Recreate"
+  Stalled: "TRUE InvalidWorkload — Deployment db: spec.strategy.type is RollingUpdate. set it to Recreate"
   ReadyToFailOver: FALSE NotActive
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: InvalidWorkload — Deployment db: spec.strategy.type is RollingUpdate; set it to Recreate"
+  - "Start: InvalidWorkload — Deployment db: spec.strategy.type is RollingUpdate. set it to Recreate"
 look again: 15s

@@ -1,21 +1,21 @@
 steps: []
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
 active: "nowhere, epoch 0"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: "FALSE Settling — waits for all owners until 2026-11-23T12:01:00Z; missing: n202 (Lease silent)"
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
-  Active: "FALSE Settling — waits for all owners until 2026-11-23T12:01:00Z; missing: n202 (Lease silent)"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE Settling — The group waits until 2026-11-23T12:01:00Z for all owners to come online. Missing: n202 (no heartbeats)."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: "FALSE Settling — The group waits until 2026-11-23T12:01:00Z for all owners to come online. Missing: n202 (no heartbeats)."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start: Settling — waits for all owners until 2026-11-23T12:01:00Z; missing: n202 (Lease silent)"
-  - "Start on n202: NodeSilent — Lease silent; boot id boot-1"
+  - "Start: Settling — The group waits until 2026-11-23T12:01:00Z for all owners to come online. Missing: n202 (no heartbeats)."
+  - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 look again: 15s

@@ -1,23 +1,23 @@
 steps: []
-verdict: "YES — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
 active: "nowhere, epoch 1"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: "FALSE NoEligibleOwner — no owner can take over: n202 (Lease silent; boot id boot-1), n208 (the group starts on its home node n202 only), n214 (the group starts on its home node n202 only)"
-  Quorate: "TRUE Majority — 2 of 3 owners online, 2 needed; missing: n202 (Lease silent)"
-  Active: "FALSE NoEligibleOwner — no owner can take over: n202 (Lease silent; boot id boot-1), n208 (the group starts on its home node n202 only), n214 (the group starts on its home node n202 only)"
-  Exclusive: TRUE NoOtherInstance — nothing else can be running
+  Ready: "FALSE NoEligibleOwner — No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 is excluded: the group starts only on its home node n202. Node n214 is excluded: the group starts only on its home node n202."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: "FALSE NoEligibleOwner — No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 is excluded: the group starts only on its home node n202. Node n214 is excluded: the group starts only on its home node n202."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NotActive
 votes:
-  n202: "missing, IMPOSSIBLE NodeSilent — Lease silent; boot id boot-1"
-  n208: "counted, IMPOSSIBLE NotHome — the group starts on its home node n202 only"
-  n214: "counted, IMPOSSIBLE NotHome — the group starts on its home node n202 only"
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  n208: "counted, IMPOSSIBLE NotHome — Node n208 is excluded: the group starts only on its home node n202."
+  n214: "counted, IMPOSSIBLE NotHome — Node n214 is excluded: the group starts only on its home node n202."
 not done:
-  - "Start: NoEligibleOwner — no owner can take over: n202 (Lease silent; boot id boot-1), n208 (the group starts on its home node n202 only), n214 (the group starts on its home node n202 only)"
-  - "Start on n202: NodeSilent — Lease silent; boot id boot-1"
-  - "Start on n208: NotHome — the group starts on its home node n202 only"
-  - "Start on n214: NotHome — the group starts on its home node n202 only"
+  - "Start: NoEligibleOwner — No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 is excluded: the group starts only on its home node n202. Node n214 is excluded: the group starts only on its home node n202."
+  - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  - "Start on n208: NotHome — Node n208 is excluded: the group starts only on its home node n202."
+  - "Start on n214: NotHome — Node n214 is excluded: the group starts only on its home node n202."
 look again: 15s

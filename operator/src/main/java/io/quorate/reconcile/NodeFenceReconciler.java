@@ -311,7 +311,10 @@ public final class NodeFenceReconciler implements Reconciler<NodeFence> {
         FenceMeter.count(Optional.ofNullable(fence.getStatus()), next);
         var condition = next.conditions().getFirst();
         var before = Optional.ofNullable(fence.getStatus()).map(s -> s.conditions().getFirst().getMessage());
-        if (!plan.plain() && !plan.served() && !before.equals(Optional.of(condition.getMessage()))) {
+        // A success is announced once, even if an earlier version worded its message differently.
+        var announced = "True".equals(condition.getStatus()) && Fences.condition(fence)
+                .filter(c -> condition.getReason().equals(c.getReason())).isPresent();
+        if (!plan.plain() && !plan.served() && !announced && !before.equals(Optional.of(condition.getMessage()))) {
             events.tell(fence, "False".equals(condition.getStatus()), condition.getReason(), condition.getMessage());
         }
         return true;

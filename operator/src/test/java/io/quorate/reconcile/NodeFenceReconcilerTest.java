@@ -238,7 +238,7 @@ class NodeFenceReconcilerTest {
         pass(10);
         look();
         assertThat(api.fences.get("w1.a").getStatus().conditions().getFirst().getMessage())
-                .isEqualTo("waits until other is decided");
+                .isEqualTo("Fencing waits for the result of NodeFence other.");
     }
 
     /** Another fence of the node, which serves the first. */
@@ -604,7 +604,19 @@ class NodeFenceReconcilerTest {
 
         assertThat(condition()).isEqualTo("Contradicted");
         assertThat(api.fences.get("w1.a").getStatus().conditions().getFirst().getMessage())
-                .endsWith("make sure that it was off, then: kubectl taint node w1 node.kubernetes.io/out-of-service-");
+                .endsWith("Make sure that the machine was powered off, then run `kubectl"
+                        + " taint node w1 node.kubernetes.io/out-of-service-`.");
+    }
+
+    @Test
+    void a_success_in_the_wording_of_an_earlier_version_is_not_announced_again() {
+        fence(DONE.formatted(NOW.minusSeconds(60)));
+
+        look();
+
+        assertThat(api.fences.get("w1.a").getStatus().conditions().getFirst().getMessage())
+                .isEqualTo("FencingMethod power has fenced the node.");
+        assertThat(events).extracting(Event::getReason).doesNotContain("MethodSucceeded");
     }
 
     private void renewed(int second) {

@@ -121,7 +121,7 @@ final class Recovery {
             if (stalled.reason().equals("FenceNeeded")) {
                 fence(group, stalled);
             } else if (stalled.reason().equals("Contradiction") && !Wellness.unsatisfiable(report)) {
-                people.thinOut(group, stalled.message().contains("never passed the gate"));
+                people.thinOut(group, stalled.message().contains("never passed the scheduling gate"));
             } else if (report.condition("Exclusive").reason().equals("NotGated") && !adoptable(group, report)) {
                 people.thinOut(group, true);
             } else if (stalled.message().endsWith(Recorded.Unreadable.REMEDY)) {
@@ -154,13 +154,14 @@ final class Recovery {
 
     /** The taint goes once the node serves again. */
     private void served(Report.Condition ready) {
-        world.machines.values().stream().filter(m -> m.powered && ready.message().startsWith(m.node + " is claimed"))
+        world.machines.values().stream()
+                .filter(m -> m.powered && ready.message().startsWith("The group has claimed " + m.node + " but"))
                 .forEach(m -> world.taint(m.node, false));
     }
 
     private void fence(String group, Report.Condition stalled) {
         people.giveUp(group, stalled.message());
-        if (stalled.message().contains("out of the group's record")) {
+        if (stalled.message().contains("from the group's record")) {
             operator.report(group).doubts().forEach(d -> people.forget(group, d.instance()));
             return;
         }
@@ -170,10 +171,10 @@ final class Recovery {
                 world.tell(() -> "a person switches " + node + " off and says so");
                 world.everywhere().filter(m -> m.node.equals(node)).forEach(m -> m.power(false));
                 world.taint(node, true);
-            } else if (stalled.message().contains("or switch " + node + " off.")) {
+            } else if (stalled.message().contains("or power off " + node + ".")) {
                 world.tell(() -> "a person switches " + node + " off");
                 machine.power(false);
-            } else if (stalled.message().contains("not believed: " + node + " ")) {
+            } else if (stalled.message().contains("taint is ignored because " + node + " ")) {
                 world.tell(() -> "a person switches " + node + " off and takes the taint away");
                 machine.power(false);
                 world.taint(node, false);

@@ -63,7 +63,7 @@ final class Wellness {
 
     /** A part finds no room, and what runs well is not stopped for a place where the group has failed lately. */
     private static boolean triesLater(Report report) {
-        return report.condition("Active").message().contains("not moved: the group failed on ");
+        return report.condition("Active").message().contains("The group is not moved. The group failed on ");
     }
 
     /** Its node stays off, and it may be nowhere else: somebody has to bring one back. */
@@ -81,7 +81,7 @@ final class Wellness {
 
     /** What was drawn for it can be met in no order of events; that it cannot start was made sure of before. */
     static boolean unsatisfiable(Report report) {
-        return report.condition("Stalled").message().startsWith("must be on the node of ");
+        return report.condition("Stalled").message().startsWith("The group must run on the same node as ");
     }
 
     private boolean on(String node) { return world.machines.get(node).powered; }

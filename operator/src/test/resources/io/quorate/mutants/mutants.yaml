@@ -103,8 +103,8 @@
 - {rule: several pods at the gate are not let through, file: core/rules/StartBlockers.java, find: "if (pods.size() > 1)", replace: "if (pods.size() > 9)"}
 - {rule: other gates come first, file: core/rules/StartBlockers.java, find: "return pod.otherGates().isEmpty() ?", replace: "return true ?"}
 - {rule: a workload of the wrong shape is not started, file: core/rules/StartBlockers.java, find: "return problems.isEmpty() ?", replace: "return true ?"}
-- {rule: a pod is held before it is admitted, file: core/rules/Starting.java, find: "return List.of(hold(pod, \"before it is admitted\"));", replace: ""}
-- {rule: a pod held under a lost record is held anew, file: core/rules/Starting.java, find: "if (!pod.heldNow()) { return List.of(hold(pod, \"before", replace: "if (!pod.held()) { return List.of(hold(pod, \"before"}
+- {rule: a pod is held before it is admitted, file: core/rules/Starting.java, find: "return List.of(hold(pod, \"the pod needs the finalizer before it is admitted\"));", replace: ""}
+- {rule: a pod held under a lost record is held anew, file: core/rules/Starting.java, find: "if (!pod.heldNow()) { return List.of(hold(pod, \"the pod needs", replace: "if (!pod.held()) { return List.of(hold(pod, \"the pod needs"}
 # Succession
 - {rule: a cordoned owner is not made active, file: core/owners/Succession.java, find: "return node.cordoned() ?", replace: "return false ?"}
 - {rule: nothing is started on a node that somebody else is about to switch off, file: core/owners/Succession.java, find: ".or(() -> remediated(node)).or(() -> cordoned(node))", replace: ".or(() -> cordoned(node))"}
@@ -173,7 +173,7 @@
 - {rule: of several instances a rebuilt record names none as right, file: core/rules/Rebuild.java, find: "if (unsettled.isEmpty() || !together(unsettled))", replace: "if (unsettled.isEmpty())"}
 - {rule: what runs on under a lost epoch gets one that nobody had, file: core/rules/Rebuild.java, find: "anew ? epoch + 1 : epoch", replace: "epoch"}
 - {rule: one claim is not for two instances of a resource, file: core/owners/Situation.java, find: "&& wanted(i)).size() > 1", replace: ").isEmpty()"}
-- {rule: the record is written before anything else, file: core/rules/Rebuild.java, find: "return List.of(new Step.WriteRecord(merged(s), Change.Created, \"the group has a record now\"));", replace: "return List.of();"}
+- {rule: the record is written before anything else, file: core/rules/Rebuild.java, find: "return List.of(new Step.WriteRecord(merged(s), Change.Created, \"The group's record was created.\"));", replace: "return List.of();"}
 - {rule: a stranger is kept by the finalizer, file: core/rules/UngatedPods.java, find: ".filter(p -> !p.held() && !p.deleted())", replace: ".filter(p -> false)"}
 - {rule: what no record knows is recorded before its end is believed, file: core/state/StopProof.java, find: "return shows(pod) && !pod.held();", replace: "return shows(pod);"}
 - {rule: a stranger goes into the record, file: core/rules/UngatedPods.java, find: "if (s.ungated().isEmpty())", replace: "if (true)"}
@@ -501,7 +501,7 @@
 - {rule: only what has ended is left out, file: core/state/ObservedPod.java, find: "return terminal() && phaseByKubelet && !containers.isEmpty()", replace: "return phaseByKubelet && !containers.isEmpty()"}
 - {rule: a lost node is given up only where the group could start afterwards, file: core/rules/Failover.java, find: "StartBlockers.after(s, node.name()).filter(Refusal::lasting)", replace: "Optional.<Refusal>empty()"}
 - {rule: what passes by itself delays no fence, file: core/rules/Failover.java, find: "StartBlockers.after(s, node.name()).filter(Refusal::lasting)", replace: "StartBlockers.after(s, node.name())"}
-- {rule: a taint usually passes, file: core/owners/Succession.java, find: "Refusal.passing(\"Start on \" + node.name(), NOT_SCHEDULABLE, t)", replace: "Refusal.on(node.name(), \"NotSchedulable\", t)"}
+- {rule: a taint usually passes, file: core/owners/Succession.java, find: "Refusal.passing(\"Start on \" + node.name(), NOT_SCHEDULABLE, unschedulable(node, t))", replace: "Refusal.on(node.name(), \"NotSchedulable\", unschedulable(node, t))"}
 - {rule: a node that is avoided for long is not waited for, file: core/owners/Succession.java, find: "a.until().isAfter(state.now().plus(SHORT))", replace: "false"}
 - {rule: who waits for a lost node and could start nowhere asks for a person, file: core/report/StalledCondition.java, find: ".or(() -> lost(s))", replace: ""}
 - {rule: what is stopped is made again before it could start elsewhere, file: core/owners/Situation.java, find: "pods.add(pod.madeAgain());", replace: ""}

@@ -7,6 +7,7 @@ import io.quorate.core.fence.FenceState.Result;
 import io.quorate.core.fence.FenceState.Verdict;
 import io.quorate.core.fence.FenceState.Word;
 import io.quorate.core.record.Lists;
+import io.quorate.core.record.Sentences;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,8 @@ public final class FencePlanner {
     private static final Duration QUIET = Duration.ofSeconds(1);
     private static final Duration GATHERED = Duration.ofSeconds(10);
 
-    private static final String REFUTED = " says that this boot has ended, but the node still sends heartbeats from it: ";
+    private static final String REFUTED = " reported that this boot has ended,"
+            + " but the node still sends heartbeats from the same boot. ";
 
     private FencePlanner() {}
 
@@ -56,17 +58,18 @@ public final class FencePlanner {
     private static FencePlan attested(FenceState c, Word word) {
         // It may have been the next boot, which has started what was not deleted, and was cut off before its Node told.
         if (word.outlived() && c.node() != Presence.ANEW && c.node() != Presence.REPLACED) {
-            return decided(c.attempts(), Verdict.Contradicted, word.by() + " says that it has ended, and the node has"
-                    + " renewed its Lease since: make sure that the machine is off, and confirm it again");
+            return decided(c.attempts(), Verdict.Contradicted, word.by()
+                    + " confirmed that this boot has ended, but the node has renewed its Lease since"
+                    + " then. Make sure that the machine is powered off, and confirm it again.");
         }
         if (c.node() != Presence.HEARD) {
-            return decided(c.attempts(), Verdict.Attested, "by " + word.by());
+            return decided(c.attempts(), Verdict.Attested, word.by() + " confirmed that this boot has ended.");
         }
         return late(c, word.lasting())
                 ? decided(c.attempts(), Verdict.Contradicted,
-                        word.by() + REFUTED + "make sure which machine is off, and confirm that")
+                        word.by() + REFUTED + "Check which machine is powered off, and confirm that one.")
                 : new FencePlan(c.attempts(), Optional.empty(),
-                        "waits until the node is silent; it has sent heartbeats lately");
+                        "The node sent heartbeats recently. The confirmation takes effect once they have stopped.");
     }
 
     /** A node that was heard of just before it was switched off is heard of a while longer. */
@@ -76,11 +79,15 @@ public final class FencePlanner {
 
     private static FencePlan succeeded(FenceState c, Attempt attempt) {
         return c.node() == Presence.HEARD && late(c, attempt.lasting())
-                ? decided(c.attempts(), Verdict.Contradicted, attempt.method() + REFUTED
-                        + "let it succeed only if the node is off, and try it out; a node that is a container keeps"
-                        + " its boot id when it starts again"
-                        + c.tainted().map(n -> "; it stays out of service: " + FenceTaint.byHand(n)).orElse(""))
-                : decided(c.attempts(), Verdict.MethodSucceeded, attempt.method() + " has fenced the node");
+                ? decided(c.attempts(), Verdict.Contradicted, "FencingMethod " + attempt.method() + REFUTED
+                        + "Change the method to succeed only if the node is powered off, and test it."
+                        + " A node that is a container keeps its boot ID when it restarts."
+                        + c.tainted().map(n -> " The node stays out of service. " + FenceTaint.byHand(n)).orElse(""))
+                : decided(c.attempts(), Verdict.MethodSucceeded, fenced(attempt));
+    }
+
+    private static String fenced(Attempt attempt) {
+        return "FencingMethod " + attempt.method() + " has fenced the node.";
     }
 
     private static FencePlan running(FenceState c, Attempt attempt) {
@@ -91,10 +98,10 @@ public final class FencePlanner {
         var overdue = attempt.lasting().compareTo(c.timeout(attempt)) >= 0;
         return switch (c.answer().kind()) {
             case SUCCEEDED, MACHINE_GONE -> c.node() == Presence.REPLACED && c.answer().kind() == Answer.Kind.SUCCEEDED
-                    ? next(c, ended(c, attempt, Result.Failed, "another machine has the node's name by now: which one"
-                            + " was switched off is not known"))
+                    ? next(c, ended(c, attempt, Result.Failed,
+                            "A different machine now has the node's name, so it is unknown which one was powered off."))
                     : decided(ended(c, attempt, Result.Succeeded, c.answer().message()),
-                            Verdict.MethodSucceeded, attempt.method() + " has fenced the node");
+                            Verdict.MethodSucceeded, fenced(attempt));
             case FAILED -> next(c, ended(c, attempt, Result.Failed, c.answer().message()));
             case NONE -> {
                 if (!c.answer().message().isEmpty()) {
@@ -116,8 +123,8 @@ public final class FencePlanner {
                 yield attempt.refused() && calledFor(c, attempt) ? under(c, attempt) : next(c, unbegun);
             }
             case WAITING, RUNNING -> overdue
-                    ? next(c, ended(c, attempt, Result.TimedOut, "no answer in time"
-                            + (c.answer().message().isEmpty() ? "" : ": " + c.answer().message())))
+                    ? next(c, ended(c, attempt, Result.TimedOut, "The attempt timed out"
+                            + Sentences.detail(c.answer().message()) + "."))
                     : new FencePlan(last(c, attempt.hindered("")), Optional.empty(),
                             words(attempt, c.answer().message()));
         };
@@ -147,7 +154,8 @@ public final class FencePlanner {
     }
 
     private static String words(Attempt attempt, String message) {
-        return attempt.method() + ", attempt " + attempt.number() + (message.isEmpty() ? "" : ": " + message);
+        return "Fencing the node with " + attempt.method() + ", attempt " + attempt.number()
+                + (message.isEmpty() ? "." : ": " + message);
     }
 
     private static List<Attempt> ended(FenceState c, Attempt attempt, Result result, String message) {
@@ -168,22 +176,27 @@ public final class FencePlanner {
     /** Who is back needs no fence; a stop that does not come to an end does, though the node answers. */
     private static FencePlan next(FenceState c, List<Attempt> attempts) {
         if (c.node() == Presence.REPLACED) {
-            return decided(attempts, Verdict.NodeReturned, "another machine has the node's name; make sure that the one"
-                    + " with the system uuid of this fence is off");
+            return decided(attempts, Verdict.NodeReturned,
+                    "A different machine now has the node's name. Make sure that the"
+                            + " machine with the system UUID in this NodeFence is powered off.");
         }
         if (back(c)) {
             return decided(attempts, Verdict.NodeReturned, c.node() == Presence.ANEW
-                    ? "the node is in another boot than the one asked about; its kubelet proves what stops"
-                    : "the node sends heartbeats; its kubelet proves what stops");
+                    ? "No fence is needed: the node is in a different boot than the one to be"
+                            + " fenced, and its kubelet reports which pods have stopped."
+                    : "No fence is needed: the node sends heartbeats, and its"
+                            + " kubelet reports which pods have stopped.");
         }
         if (!c.awaited()) {
-            return decided(attempts, Verdict.NodeReturned, "no group waits for it any more");
+            return decided(attempts, Verdict.NodeReturned, "No group is waiting for this fence any more.");
         }
         if (c.node() == Presence.UNPROVEN) {
-            return new FencePlan(attempts, Optional.empty(), "waits until it shows whether the node is silent");
+            return new FencePlan(attempts, Optional.empty(),
+                    "Fencing waits until it is clear whether the node still sends heartbeats.");
         }
         if (c.other().isPresent()) {
-            return new FencePlan(attempts, Optional.empty(), "waits until " + c.other().get() + " is decided");
+            return new FencePlan(attempts, Optional.empty(),
+                    "Fencing waits for the result of NodeFence " + c.other().get() + ".");
         }
         if (c.brake().isPresent()) {
             return new FencePlan(attempts, Optional.empty(), c.brake().get());
@@ -205,11 +218,11 @@ public final class FencePlanner {
             return next(c, attempts.stream().filter(a -> a.result() != Result.Refused).toList()).allRefused();
         }
         return decided(attempts, Verdict.MethodsExhausted, c.methods().isEmpty()
-                ? "no FencingMethod selects the node; create one"
-                : "every FencingMethod of the node was tried: " + c.methods().stream()
+                ? "No FencingMethod selects the node. Create one."
+                : "Every FencingMethod that selects the node has failed: " + c.methods().stream()
                         .flatMap(m -> attempts.stream().filter(a -> a.method().equals(m.name())).reduce((x, y) -> y)
                                 .stream())
-                        .map(a -> a.method() + ": " + a.message()).collect(Collectors.joining("; ")));
+                        .map(a -> a.method() + Sentences.detail(a.message())).collect(Collectors.joining(", ")) + ".");
     }
 
     private static FencePlan decided(List<Attempt> attempts, Verdict verdict, String message) {

@@ -54,7 +54,7 @@ public final class FenceRateLimit {
                 : recent.size() + Math.max(0, order.indexOf(node));
         return ahead < allowed
                 ? Optional.empty()
-                : Optional.of("waits: " + allowed + " of the " + nodes + " nodes of " + zone
-                        + " may be fenced within a minute");
+                : Optional.of("Fencing is rate limited: at most " + allowed + " of the " + nodes + " nodes of " + zone
+                        + " may be fenced per minute. This fence waits for its turn.");
     }
 }

@@ -23,7 +23,8 @@ public enum FenceTaint {
 
     /** What a person does about it where the node is heard of in the boot that was fenced. */
     public static String byHand(String node) {
-        return "make sure that it was off, then: kubectl taint node " + node + " node.kubernetes.io/out-of-service-";
+        return "Make sure that the machine was powered off, then run `kubectl taint node " + node
+                + " node.kubernetes.io/out-of-service-`.";
     }
 
     public static FenceTaint of(Presence node, Optional<Verdict> verdict, Sight sight) {

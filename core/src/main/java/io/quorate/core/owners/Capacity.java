@@ -53,13 +53,14 @@ public final class Capacity {
             if (ask.getValue() > free - kept) {
                 return Optional
                         .of(Refusal.passing("Start on " + node.name(), NO_ROOM,
-                                "asks for " + amount(ask.getValue()) + " " + ask.getKey() + ", "
-                                        + amount(free) + " free" + (ask.getValue() <= free
-                                                ? ", " + amount(kept) + " of it kept for "
+                                "Node " + node.name() + " has too little " + ask.getKey() + ": the group requests "
+                                        + amount(ask.getValue()) + ", and the node has " + amount(free) + " free"
+                                        + (ask.getValue() <= free
+                                                ? ", with " + amount(kept) + " reserved for higher-priority groups ("
                                                         + rivals.stream().map(Rival::group)
                                                                 .collect(Collectors.joining(", "))
-                                                        + " of a higher priority"
-                                                : "")));
+                                                        + ")."
+                                                : ".")));
             }
         }
         return Optional.empty();

@@ -31,9 +31,9 @@ public final class Constraints {
         return of(state, Kind.START_AFTER).filter(c -> !other(state, c).ready()).findFirst()
                 .map(c -> other(state, c).exists()
                         ? Refusal.passing("Start", "WaitsForGroup",
-                                "starts after group " + c.group() + ", which is not active and ready")
-                        : Refusal.of("Start", "WaitsForGroup", "starts after group " + c.group()
-                                + ", which does not exist; create it, or take the constraint out"));
+                                "The group starts after group " + c.group() + ", which is not active and ready yet.")
+                        : Refusal.of("Start", "WaitsForGroup", "The group starts after group " + c.group()
+                                + ", which does not exist. Create that group, or remove the constraint."));
     }
 
     /** Why not on this owner, for the sake of a required constraint. */
@@ -48,21 +48,25 @@ public final class Constraints {
         return Stream.concat(of(state, Kind.SAME_NODE), of(state, Kind.DIFFERENT_NODE)).filter(Constraint::required)
                 .filter(c -> !keeps(state, c, node)).findFirst().map(c -> switch (c.kind()) {
                     case SAME_NODE ->
-                        Refusal.on(node.name(), "NotWithGroup", "must be on the node of " + c.group() + ", which "
+                        Refusal.on(node.name(), "NotWithGroup", "Node " + node.name()
+                                + " is excluded: the group must run on the same node as " + c.group() + ", which "
                                 + (other(state, c).exists()
-                                        ? "is " + other(state, c).node().map(n -> "on " + n).orElse("active nowhere")
-                                        : "does not exist; create it, or take the constraint out"));
+                                        ? "is " + other(state, c).node().map(n -> "on " + n).orElse("not active") + "."
+                                        : "does not exist. Create that group, or remove the constraint."));
                     case DIFFERENT_NODE, START_AFTER -> Refusal.on(node.name(), "GroupIsThere",
-                            "must not be with " + c.group() + ", which " + (other(state, c).node().isPresent()
-                                    ? "is there"
-                                    : "has room there"));
+                            "Node " + node.name() + " is excluded: the group must not share a node with " + c.group()
+                                    + (other(state, c).node().isPresent()
+                                            ? ", which is active there."
+                                            : ", which has reserved capacity there."));
                 });
     }
 
     /** Another group that is there wants to be apart from this one. */
     private static Optional<Refusal> kept(GroupState state, ObservedNode node) {
         return Lists.find(against(state, node), g -> true)
-                .map(g -> Refusal.on(node.name(), "GroupIsThere", g + " is there, and must not be with this group"));
+                .map(g -> Refusal.on(node.name(), "GroupIsThere",
+                        "Node " + node.name() + " is excluded: " + g
+                                + " is there and must not share a node with this group."));
     }
 
     /** A plain loop that keeps nothing: a node may carry a hundred groups, and each is looked at in each plan. */

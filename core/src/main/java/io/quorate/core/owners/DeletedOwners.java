@@ -34,9 +34,9 @@ public final class DeletedOwners {
         var gone = names(s);
         return gone.isEmpty()
                 ? Optional.empty()
-                : Optional.of("spec.nodes names " + String.join(" and ", gone) + (gone.size() == 1
-                        ? ", which does not exist: name its successor"
-                        : ", which do not exist: name their successors"));
+                : Optional.of("spec.nodes lists " + String.join(" and ", gone) + (gone.size() == 1
+                        ? ", which does not exist. Replace it with an existing node."
+                        : ", which do not exist. Replace them with existing nodes."));
     }
 
     /** The same where the group cannot run before: were all others online, it would still have no quorum. */
@@ -47,10 +47,10 @@ public final class DeletedOwners {
         var gone = names(s);
         return gone.isEmpty() || !Quorum.of(s.state(), s.declared().nodes(), n -> !gone.contains(n)).no()
                 ? Optional.empty()
-                : remedy(s).map(r -> r + ", with kubectl -n " + s.declared().namespace() + " patch rg "
+                : remedy(s).map(r -> r + " Run `kubectl -n " + s.declared().namespace() + " patch rg "
                         + s.declared().name() + " --type=merge -p '{\"spec\":{\"nodes\":["
                         + s.declared().nodes().stream().map(n -> "\"" + (gone.contains(n) ? "NODE" : n) + "\"")
                                 .collect(Collectors.joining(","))
-                        + "]}}'");
+                        + "]}}'` with a node name in place of each NODE.");
     }
 }

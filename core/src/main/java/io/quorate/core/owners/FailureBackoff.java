@@ -59,8 +59,9 @@ public final class FailureBackoff {
         var last = left.getFirst().time();
         var until = last.plus(wait.compareTo(LONGEST) < 0 ? wait : LONGEST);
         return until.isAfter(state.now())
-                ? Optional.of(Refusal.until(what, "FailedThere", "the group failed on " + node + " and left it at "
-                        + last + "; not tried again before " + until + " while another owner can serve",
+                ? Optional.of(Refusal.until(what, "FailedThere", "The group failed on " + node + " and left it at "
+                        + last + ". While another owner is available, it does not try " + node + " again before "
+                        + until + ".",
                         until))
                 : Optional.empty();
     }

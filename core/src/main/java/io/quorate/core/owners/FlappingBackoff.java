@@ -42,8 +42,10 @@ public final class FlappingBackoff {
         var avoided = FIRST.multipliedBy(1L << losses.size() - OFTEN);
         var until = losses.getLast().plus(avoided.compareTo(LONGEST) < 0 ? avoided : LONGEST);
         return until.isAfter(state.now())
-                ? Optional.of(Refusal.until(what, REASON, node + " was lost " + losses.size() + " times since "
-                        + losses.getFirst() + "; other owners come first until " + until, until))
+                ? Optional.of(Refusal.until(what, REASON,
+                        "Node " + node + " has failed " + losses.size() + " times since "
+                                + losses.getFirst() + ", so other owners are preferred until " + until + ".",
+                        until))
                 : Optional.empty();
     }
 }

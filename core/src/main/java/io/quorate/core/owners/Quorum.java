@@ -1,5 +1,6 @@
 package io.quorate.core.owners;
 
+import io.quorate.core.record.Sentences;
 import io.quorate.core.spec.QuorumPolicy;
 import io.quorate.core.state.GroupState;
 import io.quorate.core.state.Surroundings.Readiness;
@@ -109,7 +110,7 @@ public record Quorum(QuorumPolicy.Rule rule, int online, int of, int needed, Ver
                 ? Verdict.YES
                 : possible.size() + witness >= needed ? Verdict.OPEN : Verdict.NO;
         return new Quorum(policy.rule(), votes, of, needed, verdict, missing,
-                witness == 1 ? "the control plane votes as witness" : "");
+                witness == 1 ? "the control plane votes as a witness" : "");
     }
 
     /** Losing an owner never makes the rest suffice: so what is undecided decides only in its own favour. */
@@ -138,12 +139,17 @@ public record Quorum(QuorumPolicy.Rule rule, int online, int of, int needed, Ver
     /** As shown in the QUORUM column. */
     public String summary() { return online + "/" + of; }
 
-    /** One sentence: the count, the need, and what is missing. */
+    /** The count, the need, and what is missing. */
     public String words() {
-        var count = needed == 0
-                ? online + " of " + of + " owners online: " + detail
-                : online + " of " + of + (detail.isEmpty() ? " owners online, " : " votes, ") + needed + " needed"
-                        + (detail.isEmpty() ? "" : " (" + detail + ")");
-        return missing.isEmpty() ? count : count + "; missing: " + String.join(", ", missing);
+        return words("The group");
+    }
+
+    /** The same with another subject, for a list of owners that is not in force. */
+    public String words(String subject) {
+        var rest = missing.isEmpty() ? "." : ". Missing: " + String.join(", ", missing) + ".";
+        return needed == 0
+                ? subject + " has " + online + " of " + of + " owners online" + Sentences.detail(detail) + rest
+                : subject + " has " + online + " of " + of + (detail.isEmpty() ? " owners online" : " votes")
+                        + " and needs " + needed + Sentences.detail(detail) + rest;
     }
 }

@@ -46,8 +46,8 @@ public final class Relocations {
     static Optional<Refusal> bar(GroupState state, ObservedNode node) {
         return ruling(state).filter(r -> r.awayFrom().filter(node.name()::equals).isPresent())
                 .map(r -> Refusal.on(node.name(), "Relocation",
-                        "relocation " + r.name() + " keeps the group away until " + r.until()
-                                + ", unless it is deleted"));
+                        "Relocation " + r.name() + " keeps the group off " + node.name() + " until " + r.until()
+                                + ", unless you delete the Relocation."));
     }
 
     /** Whether the group has to leave its node for the request; where it is active it does not count as ready. */

@@ -40,7 +40,9 @@ public final class Startup {
         var over = enough(s).filter(s.record().since()::isBefore).orElse(s.record().since()).plus(policy.settling());
         return over.isAfter(s.state().now())
                 ? Optional.of(Refusal.until("Start", "Settling",
-                        "waits for all owners until " + over + "; missing: " + String.join(", ", missing), over))
+                        "The group waits until " + over + " for all owners to come online. Missing: "
+                                + String.join(", ", missing) + ".",
+                        over))
                 : Optional.empty();
     }
 
@@ -53,8 +55,9 @@ public final class Startup {
                 .filter(n -> s.state().standing(n) == NodeHealth.UNPROVEN).toList();
         return earlier.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Refusal.of("Start", "Settling", "waits for earlier owners of which nothing is known yet: "
-                        + String.join(", ", earlier)));
+                : Optional.of(Refusal.of("Start", "Settling",
+                        "The group waits for a first heartbeat from owners earlier in spec.nodes: "
+                                + String.join(", ", earlier) + "."));
     }
 
     /**
@@ -76,7 +79,8 @@ public final class Startup {
                 && !node.name().equals(declared.home())
                         ? Optional.of(
                                 Refusal.on(node.name(), "NotHome",
-                                        "the group starts on its home node " + declared.home() + " only"))
+                                        "Node " + node.name() + " is excluded: the group starts only on its home node "
+                                                + declared.home() + "."))
                         : Optional.empty();
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.record.ReleaseReason;
+import io.quorate.core.record.Sentences;
 import io.quorate.core.spec.FailoverPolicy;
 import io.quorate.core.state.GroupState;
 import io.quorate.core.state.NodeHealth;
@@ -43,13 +44,15 @@ public final class Succession {
     private static Owner owner(GroupState state, GroupRecord record, ObservedNode node, Map<String, Long> asked) {
         var standing = state.standing(node.name());
         if (standing != NodeHealth.ONLINE) {
-            return impossible(node, false, Refusal.on(node.name(), standing.reason(), standing.words() + boot(node)));
+            return impossible(node, false,
+                    Refusal.on(node.name(), standing.reason(), standing.describe(node.name()) + boot(node)));
         }
         if (record.held().filter(c -> c.node().equals(node.name())).isPresent()) {
             var bar = remediated(node).map(u -> u.refusal(node.name())).orElse(node.cordoned()
                     ? Refusal.on(node.name(), "Cordoned",
-                            "cordoned: what runs there stays; once drained or deleted, it starts on"
-                                    + " another owner")
+                            "Node " + node.name()
+                                    + " is cordoned. Running pods stay there; once they are drained"
+                                    + " or deleted, the group starts on another owner.")
                     : Refusal.on(node.name(), "Claimed", deaf(state, node).orElseGet(() -> slow(node))));
             return new Owner(node.name(), true, Owner.TakeOver.ACTIVE, bar.reason(), bar.message());
         }
@@ -61,8 +64,9 @@ public final class Succession {
 
     private static String slow(ObservedNode node) {
         return node.heartbeat().slow()
-                ? "its kubelet renews its Lease less often than every 10s, so its loss is believed later than after"
-                        + " failover.gracePeriod"
+                ? "The kubelet of " + node.name()
+                        + " renews its Lease less often than every 10s, so detecting a failure"
+                        + " of this node takes longer than spec.failover.gracePeriod."
                 : "";
     }
 
@@ -93,13 +97,16 @@ public final class Succession {
     private static Optional<Unfit> down(GroupState state, ObservedNode node) {
         return node.silent(state.downAfter())
                 ? Optional.of(new Unfit(ReleaseReason.NodeSilent,
-                        "Lease silent, for less than the grace period" + boot(node)))
+                        "Node " + node.name() + " has missed heartbeats, but its grace period has not expired yet."
+                                + boot(node)))
                 : Optional.empty();
     }
 
     private static Optional<Unfit> cordoned(ObservedNode node) {
         return node.cordoned()
-                ? Optional.of(new Unfit(ReleaseReason.Cordoned, "cordoned: votes, but is not made active"))
+                ? Optional.of(new Unfit(ReleaseReason.Cordoned,
+                        "Node " + node.name()
+                                + " is cordoned: it counts toward quorum, but the group does not start there."))
                 : Optional.empty();
     }
 
@@ -107,18 +114,21 @@ public final class Succession {
         return switch (node.outOfService()) {
             case ABSENT -> Optional.empty();
             case OWN ->
-                Optional.of(new Unfit(ReleaseReason.OutOfService, "carries the taint node.kubernetes.io/out-of-service"
-                        + " since it was fenced; " + (node.leftOut()
-                                ? "it is heard of in the boot that was fenced: " + FenceTaint.byHand(node.name())
-                                : "it goes when the node has booted and its volumes are detached")));
+                Optional.of(new Unfit(ReleaseReason.OutOfService, "Node " + node.name()
+                        + " was fenced and has the taint node.kubernetes.io/out-of-service. " + (node.leftOut()
+                                ? "It still sends heartbeats from the boot that was fenced. "
+                                        + FenceTaint.byHand(node.name())
+                                : "Quorate removes the taint once the node has rebooted and its volumes are detached.")));
             case UNCONTRADICTED, CONTRADICTED -> Optional.of(new Unfit(ReleaseReason.OutOfService,
-                    "carries the taint node.kubernetes.io/out-of-service; remove it once the node serves again"));
+                    "Node " + node.name() + " has the taint node.kubernetes.io/out-of-service."
+                            + " Remove the taint once the node is healthy again."));
         };
     }
 
     private static Optional<Unfit> remediated(ObservedNode node) {
         return node.remediation().map(r -> new Unfit(ReleaseReason.Remediation,
-                "to be rebooted or switched off by " + r + "; serves again once that object is deleted"));
+                "Node " + node.name() + " is about to be rebooted or powered off by " + r
+                        + ". It becomes eligible again once that object is deleted."));
     }
 
     private static Optional<Unfit> fenced(ObservedNode node) {
@@ -126,7 +136,8 @@ public final class Succession {
                 .filter(r -> !r.fencedBoot().isEmpty() && r.fencedBoot().equals(node.machine().bootId()));
         return node.fencedNow().map(ObservedFence::name).or(() -> asked.map(NodeRecord::fencedBoot))
                 .map(f -> new Unfit(ReleaseReason.Fenced,
-                        "a fence of its present boot stands (" + f + "); it serves after its next boot"));
+                        "Node " + node.name() + " has a fence for its current boot (" + f
+                                + "). It becomes eligible again after a reboot."));
     }
 
     private static Optional<Refusal> avoided(GroupState state, GroupRecord record, ObservedNode node) {
@@ -134,7 +145,8 @@ public final class Succession {
                 ? Optional.empty()
                 : Lists.find(record.avoided(), a -> a.node().equals(node.name()) && a.until().isAfter(state.now()))
                         .map(a -> new Refusal("Start on " + node.name(), "Avoided",
-                                a.reason() + "; avoided until " + a.until(),
+                                "Node " + node.name() + " is avoided until " + a.until() + Sentences.detail(a.reason())
+                                        + ".",
                                 a.until().isAfter(state.now().plus(SHORT)) ? Lasts.UNTIL_CHANGED : Lasts.FOR_A_WHILE,
                                 Optional.of(a.until())));
     }
@@ -147,7 +159,9 @@ public final class Succession {
                 && !Relocations.target(state, node.name())
                         ? Optional
                                 .of(Refusal.on(node.name(), "FailoverNever",
-                                        "the group waits for " + last.get() + " (failover Never)"))
+                                        "Node " + node.name()
+                                                + " is excluded: the failover policy is Never, so the group waits for "
+                                                + last.get() + "."))
                         : Optional.empty();
     }
 
@@ -156,21 +170,29 @@ public final class Succession {
         var testimony = state.surroundings().testimony();
         return testimony.podHasAgentVolume() && testimony.unavailableAgents().containsKey(node.name())
                 ? Optional.of(Refusal.passing("Start on " + node.name(), "NoAgent", deaf(state, node)
-                        .orElse("nothing is heard of its agent: see the pods of the DaemonSet quorate-agent")))
+                        .orElse("The agent on " + node.name()
+                                + " does not report to the operator. Check the pods of the DaemonSet quorate-agent.")))
                 : Optional.empty();
     }
 
     private static Optional<String> deaf(GroupState state, ObservedNode node) {
         return Optional.ofNullable(state.surroundings().testimony().unavailableAgents().get(node.name()))
-                .filter(trouble -> !trouble.isEmpty()).map(trouble -> "its agent takes no orders: " + trouble);
+                .filter(trouble -> !trouble.isEmpty())
+                .map(trouble -> "The agent on " + node.name() + " cannot accept assignments" + Sentences.detail(trouble)
+                        + ".");
     }
 
     /** Why the scheduler would refuse the node. */
     public static Optional<Refusal> barrier(ObservedNode node) {
         var room = node.room();
-        return Lists.find(room.barriers(), b -> true).map(b -> Refusal.on(node.name(), NOT_SCHEDULABLE, b))
+        return Lists.find(room.barriers(), b -> true)
+                .map(b -> Refusal.on(node.name(), NOT_SCHEDULABLE, unschedulable(node, b)))
                 .or(() -> Lists.find(room.taints(), t -> true)
-                        .map(t -> Refusal.passing("Start on " + node.name(), NOT_SCHEDULABLE, t)));
+                        .map(t -> Refusal.passing("Start on " + node.name(), NOT_SCHEDULABLE, unschedulable(node, t))));
+    }
+
+    private static String unschedulable(ObservedNode node, String why) {
+        return "The group's pods cannot be scheduled on " + node.name() + Sentences.detail(why) + ".";
     }
 
     /**
@@ -206,7 +228,7 @@ public final class Succession {
     private static Refusal passedOver(GroupState state, GroupRecord record, String node, String chosen) {
         var what = "Start on " + node;
         if (Relocations.target(state, chosen)) {
-            return Refusal.of(what, "Relocation", "a relocation asks for " + chosen);
+            return Refusal.of(what, "Relocation", "A Relocation requests " + chosen + ".");
         }
         var struck = struck(state, node, what);
         if (struck.isPresent() && state.node(chosen).struck().isEmpty()) {
@@ -221,16 +243,17 @@ public final class Succession {
             return setback.get();
         }
         if (Constraints.unkept(state, state.node(chosen)) < Constraints.unkept(state, state.node(node))) {
-            return Refusal.of(what, "LessPreferred", chosen + " keeps more of the preferred constraints");
+            return Refusal.of(what, "LessPreferred",
+                    "Node " + chosen + " satisfies more of the preferred constraints.");
         }
-        return Refusal.of(what, "MoreLoaded", percent(state, node) + " of " + node + " is requested by others, "
-                + percent(state, chosen) + " of " + chosen);
+        return Refusal.of(what, "MoreLoaded", "Other pods request " + percent(state, node) + " of " + node + " and "
+                + percent(state, chosen) + " of " + chosen + ".");
     }
 
     /** Why nothing is started there while another owner can serve. */
     public static Optional<Refusal> struck(GroupState state, String node, String what) {
         return state.node(node).struck().map(f -> Refusal.of(what, "FenceUnderWay",
-                "NodeFence " + f.name() + " is not decided, and may yet switch " + node + " off"));
+                "NodeFence " + f.name() + " is still in progress and may power off " + node + "."));
     }
 
     private static String percent(GroupState state, String node) {
@@ -238,7 +261,9 @@ public final class Succession {
     }
 
     private static String boot(ObservedNode node) {
-        return node.exists() && !node.machine().bootId().isEmpty() ? "; boot id " + node.machine().bootId() : "";
+        return node.exists() && !node.machine().bootId().isEmpty()
+                ? " Its boot ID is " + node.machine().bootId() + "."
+                : "";
     }
 
     private static Owner impossible(ObservedNode node, boolean counted, Refusal bar) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class Unsatisfiable {
 
-    private static final String REMEDY = "; take one of these out of spec.constraints";
+    private static final String REMEDY = ". Remove one of these constraints from spec.constraints.";
 
     private Unsatisfiable() {}
 
@@ -29,7 +29,9 @@ public final class Unsatisfiable {
             return Optional.empty();
         }
         return circle(state, List.of(state.declared().key()))
-                .map(c -> "waits for itself: " + String.join(" for ", c) + REMEDY).or(() -> together(state));
+                .map(c -> "The group can never start because its constraints form a cycle: "
+                        + String.join(" waits for ", c) + REMEDY)
+                .or(() -> together(state));
     }
 
     /** A way from the group back to itself, by those that each waits for. */
@@ -56,13 +58,14 @@ public final class Unsatisfiable {
             var refused = constraints(state, group).filter(c -> c.kind() == Kind.DIFFERENT_NODE && c.required())
                     .map(Constraint::group).filter(one::contains).findFirst();
             if (refused.isPresent()) {
-                return Optional.of("must be on the node of " + others + ", and " + group + " must not be with "
+                return Optional.of("The group must run on the same node as " + others + ", but " + group
+                        + " must not share a node with "
                         + refused.get() + REMEDY);
             }
         }
         return common(state, one).isEmpty()
-                ? Optional.of("must be on the node of " + others + ", and no node is an owner of all of them; name one"
-                        + " in spec.nodes of each")
+                ? Optional.of("The group must run on the same node as " + others
+                        + ", but these groups have no owner in common. Add a common node to spec.nodes of each group.")
                 : Optional.empty();
     }
 

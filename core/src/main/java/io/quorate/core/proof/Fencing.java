@@ -5,6 +5,7 @@ import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Machine;
 import io.quorate.core.record.NodeRecord;
+import io.quorate.core.record.Sentences;
 import io.quorate.core.state.ObservedFence;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.ObservedPod;
@@ -87,7 +88,7 @@ public final class Fencing {
         // Noted first, under the node record's version: a claim on the node in this boot then fails. A boot that is over
         // is claimed by nobody.
         return noted.isPresent()
-                ? List.of(new Step.WriteNodeRecord(noted.get().fencing(boot), "about to be fenced"))
+                ? List.of(new Step.WriteNodeRecord(noted.get().fencing(boot), "the node is about to be fenced"))
                 : List.of(new Step.AskFence(node.name(), machine, uids, s.declared().priority(),
                         why(s, node)));
     }
@@ -118,8 +119,9 @@ public final class Fencing {
 
     /** What keeps a fence from being evidence yet, in words. */
     static String progress(Situation s, ObservedNode node, Instance instance) {
-        return covering(s, node, instance).map(f -> f.name() + " " + f.state().name().toLowerCase(Locale.ROOT)
-                + (f.message().isEmpty() ? "" : ": " + f.message())).collect(Collectors.joining(", "));
+        return Sentences
+                .join(covering(s, node, instance).map(f -> Sentences.join("The state of NodeFence " + f.name() + " is "
+                        + f.state().name().toLowerCase(Locale.ROOT) + ".", f.message())).toList());
     }
 
     /** Whether one may yet become evidence, or is about to. */

@@ -20,51 +20,55 @@ public final class Remedies {
         var node = instance.node();
         var seen = s.node(node);
         if (undeleted(s, instance)) {
-            return "If " + node + " comes back, it keeps running there. To give it up: kubectl -n "
-                    + s.declared().namespace()
-                    + " delete pod " + instance.pod() + " --wait=false.";
+            return "If " + node + " comes back, the pod keeps running there. To give the pod up, run `kubectl -n "
+                    + s.declared().namespace() + " delete pod " + instance.pod() + " --wait=false`.";
         }
-        var why = s.pod(instance).isEmpty() ? "Its object is gone without proof (finalizer removed?). " : "";
+        var why = s.pod(instance).isEmpty()
+                ? "The Pod object was removed without proof that the pod"
+                        + " stopped; its finalizer may have been removed by hand. "
+                : "";
         if (s.replaced(instance)) {
-            return "Another machine has the name " + node
-                    + " now, and speaks for itself only. Make sure that the one with system uuid "
-                    + instance.machine().systemUuid() + " is off, and take the entry of " + instance.pod()
-                    + " out of the group's record.";
+            return "A different machine now has the name " + node
+                    + " and cannot report on the old one. Make sure that the machine with system UUID "
+                    + instance.machine().systemUuid() + " is powered off, then remove the entry of " + instance.pod()
+                    + " from the group's record.";
         }
         if (s.online(node) && s.pod(instance).filter(ObservedPod::endedByUnknown).isPresent()) {
             return why
-                    + "Its status says that it has ended, and none of the chart's operator.kubeletManagers wrote that:"
-                    + " name there who did (kubectl -n " + s.declared().namespace() + " get pod " + instance.pod()
-                    + " -o yaml --show-managed-fields).";
+                    + "The pod's status says that it has terminated, but no field manager in the chart value"
+                    + " operator.kubeletManagers wrote that status. Find the manager with `kubectl -n "
+                    + s.declared().namespace() + " get pod " + instance.pod()
+                    + " -o yaml --show-managed-fields`, and add it to that value.";
         }
         if (Fencing.overdue(s, instance) && s.online(node)) {
             return why + "The pod has not stopped although " + node
-                    + " responds: check its kubelet and volumes, or switch "
-                    + node + " off.";
+                    + " responds. Check the node's kubelet and volumes, or power off " + node + ".";
         }
         if (node.isEmpty() && s.pod(instance).isEmpty()) {
-            return why + "The node that it was bound to, if any, is unknown: make sure that it runs on none, and take"
-                    + " the entry of " + instance.pod() + " out of the group's record.";
+            return why + "It is unknown which node the pod was bound to, if any. Make sure"
+                    + " that it runs on no node, then remove the entry of "
+                    + instance.pod() + " from the group's record.";
         }
         var progress = seen.map(n -> Fencing.progress(s, n, instance)).orElse("");
-        why += progress.isEmpty() ? "" : "Fence " + progress + ". ";
+        why += progress.isEmpty() ? "" : progress + (progress.endsWith(".") ? " " : ". ");
         if (seen.filter(n -> Fencing.underWay(s, n, instance)).isPresent()) {
             return why.strip();
         }
         if (!seen.map(ObservedNode::exists).orElse(false)) {
             return why + "There is no Node object " + node
-                    + " any more: bring that machine back under its name; its kubelet then tells"
-                    + " that the pod has stopped"
+                    + " any more. Bring that machine back under the same name, so that"
+                    + " its kubelet can report that the pod has stopped."
                     + way(s, Evidence.Kind.Attested, confirm(instance))
-                            .map(c -> "; or make sure that it is off, then: " + c).orElse(".");
+                            .map(c -> " Or make sure that the machine is powered off, then run " + c + ".").orElse("");
         }
         if (seen.get().outOfService() == OutOfService.CONTRADICTED) {
-            return why + "The out-of-service taint is not believed: " + node
-                    + " renewed its Lease under it. Switch the machine off, remove the taint, set it again.";
+            return why + "The out-of-service taint is ignored because " + node
+                    + " renewed its Lease while it was tainted. Power off the"
+                    + " machine, remove the taint, and set it again.";
         }
         if (seen.get().fencer() == ObservedNode.Fencer.BROKEN) {
-            why += "The FencingMethod of " + node + " is not Ready, and used once it is: kubectl get fencingmethods -o"
-                    + " wide says what to fix. ";
+            why += "The FencingMethod of " + node + " is not Ready; Quorate uses it as soon as it is. Run `kubectl"
+                    + " get fencingmethods -o wide` to see what to fix. ";
         }
         var ways = Stream.of(way(s, Evidence.Kind.OutOfService, "kubectl taint node " + node
                 + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
@@ -72,16 +76,16 @@ public final class Remedies {
                 way(s, Evidence.Kind.Attested, confirm(instance)),
                 way(s, Evidence.Kind.NodeDeleted, "kubectl delete node " + node)).flatMap(Optional::stream).toList();
         return ways.isEmpty()
-                ? why + "The group accepts no manual confirmation: bring " + node + " back, "
+                ? why + "The group accepts no manual confirmation. Bring " + node + " back, "
                         + (seen.get().fencer() == ObservedNode.Fencer.NOTHING && s.declared().accepts(
-                                Evidence.Kind.NodeFenced) ? "declare a FencingMethod that selects it, " : "")
-                        + "or accept OutOfService or Attested (spec.fencing.evidence)."
+                                Evidence.Kind.NodeFenced) ? "create a FencingMethod that selects it, " : "")
+                        + "or add OutOfService or Attested to spec.fencing.evidence."
                 : why + (s.guarded(instance)
-                        ? "The other nodes may still vote for it: see what keeps it from the API server, or switch "
-                                + node
-                                + " off: without votes of the other nodes the group leaves it by itself. If it does not,"
-                        : "Switch " + node + " off,")
-                        + " make sure that it is off, then: " + String.join(", or: ", ways);
+                        ? "The other nodes may still be voting for " + node
+                                + ". Restore its connection to the API server, or power it off: once it has lost"
+                                + " their votes, the group fails over automatically. If it does not, make"
+                        : "Power off " + node + ". Make")
+                        + " sure that the machine is off, then run " + String.join(" or ", ways) + ".";
     }
 
     /** Whether it is not for Quorate to delete it, though nothing else would begin its end. */
@@ -91,7 +95,7 @@ public final class Remedies {
     }
 
     private static Optional<String> way(Situation s, Evidence.Kind kind, String command) {
-        return s.declared().accepts(kind) ? Optional.of(command) : Optional.empty();
+        return s.declared().accepts(kind) ? Optional.of("`" + command + "`") : Optional.empty();
     }
 
     private static String confirm(Instance instance) {

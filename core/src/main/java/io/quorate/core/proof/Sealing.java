@@ -17,7 +17,7 @@ public final class Sealing {
         return doubtful.isEmpty() || s.state().surroundings().testimony().sealRequested()
                 ? List.of()
                 : List.of(new Step.AskSeal(s.state().surroundings().testimony().sealableConfig().orElseThrow(),
-                        Remedies.names(doubtful) + " has lost its votes"));
+                        Remedies.names(doubtful) + " no longer had enough votes"));
     }
 
     /** Once it is deleted, and its node can't say that it has stopped. */

@@ -2,6 +2,7 @@ package io.quorate.core.proof;
 
 import io.quorate.core.owners.Situation;
 import io.quorate.core.record.Instance;
+import io.quorate.core.record.Sentences;
 import io.quorate.core.record.Workload;
 import io.quorate.core.spec.Resource;
 import io.quorate.core.state.Surroundings.Readiness;
@@ -15,7 +16,8 @@ public final class Sequence {
 
     public static boolean ready(Situation s, Resource resource) {
         if (!resource.workload()) {
-            return s.state().surroundings().objects().getOrDefault(resource.name(), new Readiness(false, "not seen"))
+            return s.state().surroundings().objects()
+                    .getOrDefault(resource.name(), new Readiness(false, "the object has not been read yet"))
                     .yes();
         }
         if (done(s, resource)) {
@@ -44,7 +46,8 @@ public final class Sequence {
         }
         return s.declared().resources().stream().filter(r -> resource.after().contains(r.name()))
                 .filter(r -> !ready(s, r)).map(r -> r.name() + Optional
-                        .ofNullable(s.state().surroundings().objects().get(r.name())).map(o -> " (" + o.reason() + ")")
+                        .ofNullable(s.state().surroundings().objects().get(r.name()))
+                        .map(o -> Sentences.detail(o.reason()))
                         .orElse(""))
                 .toList();
     }

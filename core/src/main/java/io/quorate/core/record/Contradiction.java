@@ -27,7 +27,7 @@ public record Contradiction(String part, String what) {
             return found("claim", "epoch " + claim.epoch() + " contradicts data.epoch " + record.epoch());
         }
         if (held && claim.epoch() == 0) {
-            return found("claim", "no claim is held under epoch 0");
+            return found("claim", "a claim cannot be held under epoch 0");
         }
         return held && claim.node().isEmpty() ? found("claim", "a held claim names no node") : Optional.empty();
     }
@@ -46,7 +46,7 @@ public record Contradiction(String part, String what) {
                 var state = instance.state().name();
                 return found("instances",
                         pod + ": state " + state.charAt(0) + state.substring(1).toLowerCase(Locale.ROOT)
-                                + " does not fit deletedAt, bootIDAtDelete and evidence");
+                                + " does not match deletedAt, bootIDAtDelete and evidence");
             }
         }
         return Optional.empty();

@@ -10,6 +10,7 @@ import io.quorate.core.record.Claim;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
+import io.quorate.core.record.Sentences;
 import io.quorate.core.report.Report.Answer;
 import io.quorate.core.report.Report.Condition;
 import io.quorate.core.report.Report.Doubt;
@@ -35,17 +36,20 @@ import java.util.stream.Stream;
 /** The conditions of a group: each says what is, why, and, where a person is needed, what would help. */
 final class Conditions {
 
-    private static final String DELETING = "the group is being deleted; what runs keeps running without it";
-    private static final String STOPPED = "spec.run is Stopped; set Always to start it";
+    private static final String DELETING = "The group is being deleted. Running pods keep running without it.";
+    private static final String STOPPED = "spec.run is Stopped. Set it to Always to start the group.";
+    private static final String NOT_RECORDED = " may be running without an entry in the group's record.";
 
     private final Situation s;
     private final List<Doubt> doubts;
     private final List<Shown> shown;
+    private final Optional<Refusal> stall;
 
     private Conditions(Situation s, List<Doubt> doubts, List<Shown> shown) {
         this.s = s;
         this.doubts = doubts;
         this.shown = shown;
+        this.stall = StalledCondition.of(s, doubts);
     }
 
     static List<Condition> of(Situation s, List<Doubt> doubts, List<Shown> shown) {
@@ -61,13 +65,13 @@ final class Conditions {
 
     private Condition quorate() {
         var quorum = s.quorum();
-        var pending = OwnerChange.refusal(s).map(Refusal::message).or(() -> DeletedOwners.remedy(s)).map(m -> "; " + m)
+        var pending = OwnerChange.refusal(s).map(Refusal::message).or(() -> DeletedOwners.remedy(s)).map(m -> " " + m)
                 .orElse("");
         return switch (quorum.verdict()) {
             case YES -> new Condition("Quorate", Answer.TRUE, quorum.rule().title(), quorum.words() + pending);
             case NO -> new Condition("Quorate", Answer.FALSE, "VotesMissing", quorum.words() + pending);
             case OPEN -> new Condition("Quorate", Answer.UNKNOWN, undecided(),
-                    quorum.words() + "; nothing is started or stopped until that is decided");
+                    quorum.words() + " Nothing is started or stopped until it is clear whether the group has quorum.");
         };
     }
 
@@ -88,7 +92,7 @@ final class Conditions {
         }
         if (!s.unknowns().isEmpty()) {
             return new Condition("Active", Answer.UNKNOWN, "RecordLost",
-                    Remedies.pods(s.unknowns()) + " may be running, and the group's record does not know it");
+                    Remedies.pods(s.unknowns()) + NOT_RECORDED);
         }
         var held = s.record().held();
         if (held.isEmpty()) {
@@ -97,19 +101,27 @@ final class Conditions {
         if (s.lost(held.get().node())) {
             var answer = s.record().unsettled().isEmpty() ? Answer.FALSE : Answer.UNKNOWN;
             return new Condition("Active", answer, "NodeSilent",
-                    held.get().node() + (s.silent(held.get().node())
-                            ? " sends no heartbeats"
-                            : " is " + s.state().standing(held.get().node()).words()) + paused("; ")
-                            + Failover.refusal(s).filter(r -> !r.reason().equals("EvidenceMissing"))
-                                    .map(r -> "; " + r.message()).orElse(""));
+                    Sentences.join(s.state().standing(held.get().node()).describe(held.get().node()), paused(),
+                            Failover.refusal(s).filter(r -> !r.reason().equals("EvidenceMissing"))
+                                    .map(Refusal::message).orElse("")));
         }
         return gravest().map(this::underWay).orElseGet(() -> new Condition("Active", Answer.TRUE, "InstancesReady",
-                shown.stream().filter(r -> !r.pod().isEmpty()).map(Shown::pod).collect(Collectors.joining(", "))
-                        + (shown.size() > 1 ? " are ready on " : " is ready on ") + held.get().node()
+                podNames() + (shown.size() > 1 ? " are ready on " : " is ready on ") + held.get().node() + "."
                         + Failover.refusal(s)
                                 .or(() -> ClaimReview.urgent(s) ? ClaimReview.refusal(s) : Optional.empty())
-                                .or(() -> Failback.waits(s)).map(r -> "; " + r.what() + ": " + r.message())
+                                .or(() -> Failback.waits(s)).map(r -> " " + r.what() + " is on hold. " + r.message())
                                 .orElse("")));
+    }
+
+    /** A plain loop: every plan of a healthy group builds this text. */
+    private String podNames() {
+        var names = "";
+        for (var resource : shown) {
+            if (!resource.pod().isEmpty()) {
+                names = names.isEmpty() ? resource.pod() : names + ", " + resource.pod();
+            }
+        }
+        return names;
     }
 
     /** With what waits at the gate beside it, and is none of the group's to start. */
@@ -118,9 +130,12 @@ final class Conditions {
             return active;
         }
         var told = s.state().pods().stream().filter(p -> !p.deleted())
-                .flatMap(p -> p.aside().map(why -> p.name() + " waits at the gate: " + why).stream()).sorted();
-        return new Condition(active.type(), active.answer(), active.reason(), Stream
-                .concat(Stream.of(active.message()).filter(m -> !m.isEmpty()), told).collect(Collectors.joining("; ")));
+                .flatMap(p -> p.aside()
+                        .map(why -> "Pod " + p.name() + " is held at the scheduling gate" + Sentences.detail(why) + ".")
+                        .stream())
+                .sorted();
+        return new Condition(active.type(), active.answer(), active.reason(),
+                Sentences.join(Stream.concat(Stream.of(active.message()), told).toList()));
     }
 
     private Condition inactive() {
@@ -128,12 +143,12 @@ final class Conditions {
             return no("Active", "Stopped", STOPPED);
         }
         if (s.quorum().no() && (s.record().unsettled().isEmpty() || s.halt().isPresent())) {
-            return no("Active", "Suspended", "no quorum: " + s.quorum().words());
+            return no("Active", "Suspended", "Quorum is lost. " + s.quorum().words());
         }
         return doubts.isEmpty() || s.record().unsettled().stream().allMatch(Instance::ungated)
                 ? idle()
                 : stopping()
-                        .orElseGet(() -> no("Active", "EvidenceMissing", doubted(s, doubts) + paused(" ")));
+                        .orElseGet(() -> no("Active", "EvidenceMissing", Sentences.join(awaitingProof(), paused())));
     }
 
     /** As asked, and proven. */
@@ -149,7 +164,7 @@ final class Conditions {
         }
         var workloads = s.declared().workloads();
         var why = workloads.stream().flatMap(r -> s.state().workload(r.name()).rests().stream()).toList();
-        return why.size() == workloads.size() ? Optional.of(String.join("; ", why)) : Optional.empty();
+        return why.size() == workloads.size() ? Optional.of(Sentences.join(why)) : Optional.empty();
     }
 
     /** All that is in doubt is being stopped, in time, by kubelets that answer. */
@@ -159,13 +174,41 @@ final class Conditions {
                         && !s.replaced(i) && !i.ungated() && !Fencing.overdue(s, i));
         return orderly && s.declared().run() != Declaration.Run.PAUSED
                 ? Optional.of(no("Active", "Stopping", Remedies.names(doubts.stream().map(Doubt::instance).toList())
-                        + (doubts.size() > 1 ? " are" : " is") + " being stopped"))
+                        + (doubts.size() > 1 ? " are" : " is") + " being stopped."))
                 : Optional.empty();
     }
 
     /** Why nothing is done about it. */
-    private String paused(String before) {
-        return s.declared().run() == Declaration.Run.PAUSED ? before + StartBlockers.PAUSED : "";
+    private String paused() {
+        return s.declared().run() == Declaration.Run.PAUSED ? StartBlockers.PAUSED : "";
+    }
+
+    /** Says which pods may still be running, and what happens next. */
+    private String awaitingProof() {
+        var next = s.successor().filter(_ -> s.record().held().isEmpty() && managed()).map(
+                n -> "The group does not start again until the stop is proven; the next owner is " + n + ".");
+        return Sentences.join(doubted(s, doubts), next.orElse(""), fencing());
+    }
+
+    private boolean managed() {
+        return s.declared().run() == Declaration.Run.ALWAYS && !s.declared().deleting() && s.quorum().yes();
+    }
+
+    /**
+     * Names the fences in progress while nobody has to intervene. Their attempts are left out, because each would cost
+     * a status write during the failover.
+     */
+    private String fencing() {
+        if (doubts.isEmpty() || stall.isPresent() || !managed()) {
+            return "";
+        }
+        var fences = doubts.stream()
+                .filter(d -> s.node(d.instance().node()).filter(n -> Fencing.underWay(s, n, d.instance())).isPresent())
+                .flatMap(d -> d.fence()
+                        .map(f -> "Fencing of " + d.instance().node() + " is in progress (see NodeFence " + f + ").")
+                        .stream())
+                .distinct().toList();
+        return fences.isEmpty() ? "" : Sentences.join(fences) + " No action is needed.";
     }
 
     /**
@@ -190,9 +233,9 @@ final class Conditions {
             case "Starting" -> notOpened(resource) && StartBlockers.refusal(s).isPresent()
                     ? idle()
                     : obstacle(resource).orElseGet(() -> unready(resource, node));
-            case "InDoubt" -> no("Active", "EvidenceMissing", doubted(s, doubts));
+            case "InDoubt" -> no("Active", "EvidenceMissing", awaitingProof());
             case "Stopping" -> no("Active", "Stopping", resource.pod() + " on "
-                    + s.record().instance(resource.podUid()).map(Instance::node).orElse(node) + " is being stopped");
+                    + s.record().instance(resource.podUid()).map(Instance::node).orElse(node) + " is being stopped.");
             default -> idle();
         };
     }
@@ -200,12 +243,14 @@ final class Conditions {
     /** On its way, or ready once and not any more. */
     private Condition unready(Shown resource, String node) {
         var started = s.record().instance(resource.podUid()).flatMap(Instance::readyAt).isPresent();
-        var why = (resource.message().isEmpty() ? "" : ": " + resource.message())
-                + ClaimReview.unmoved(s).map(r -> "; not moved: " + r.message()).orElse("");
+        var why = Sentences.detail(resource.message()) + ".";
+        var unmoved = ClaimReview.unmoved(s).map(r -> "The group is not moved. " + r.message()).orElse("");
         return started
                 ? no("Active", "InstanceNotReady",
-                        resource.pod() + " on " + node + " is not ready" + why + stays(resource, node) + lame(node))
-                : no("Active", "Starting", resource.pod() + " starts on " + node + why + lame(node));
+                        Sentences.join(resource.pod() + " on " + node + " is not ready" + why,
+                                unmoved, stays(resource, node), lame(node)))
+                : no("Active", "Starting",
+                        Sentences.join(resource.pod() + " is starting on " + node + why, unmoved, lame(node)));
     }
 
     /** What would move it, where the group does not say how long it may take. */
@@ -213,7 +258,8 @@ final class Conditions {
         return s.online(node) && s.state().pod(resource.podUid()).filter(ObservedPod::terminal).isEmpty()
                 && s.declared().run() == Declaration.Run.ALWAYS
                 && s.declared().failover().notReadyFor().isEmpty()
-                        ? "; it stays there: a Relocation moves it, or spec.failover.notReadyFor"
+                        ? "The pod stays on this node. To move it, create a"
+                                + " Relocation or set spec.failover.notReadyFor."
                         : "";
     }
 
@@ -223,8 +269,8 @@ final class Conditions {
         if (s.state().standing(node) != NodeHealth.NOT_READY) {
             return "";
         }
-        return "; " + node + " is not Ready" + (sight.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced)
-                ? Failover.refusal(s).map(r -> ", and is not left: " + r.message()).orElse("")
+        return "Node " + node + " is not Ready" + (sight.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced)
+                ? Failover.refusal(s).map(r -> ", but the group cannot leave it. " + r.message()).orElse(".")
                 : Failover.unfenced(sight));
     }
 
@@ -245,12 +291,15 @@ final class Conditions {
                 .findFirst();
         var refusal = StartBlockers.refusal(s).or(() -> next.flatMap(r -> StartBlockers.obstacle(s, r)))
                 .or(() -> s.declared().resources().stream().filter(r -> !r.workload() && !Sequence.ready(s, r))
-                        .map(r -> Refusal.of("", "WaitsForObject", r.name() + " is not ready: " + shown.stream()
-                                .filter(x -> x.resource().equals(r.name())).map(Shown::message).findFirst().orElse("")))
+                        .map(r -> Refusal.of("", "WaitsForObject",
+                                "Resource " + r.name() + " is not ready: " + shown.stream()
+                                        .filter(x -> x.resource().equals(r.name())).map(Shown::message).findFirst()
+                                        .orElse("")))
                         .findFirst());
         return refusal.map(r -> no("Active", r.reason(), r.message())).orElseGet(() -> no("Active", "Starting",
                 s.candidates().stream().filter(p -> next.filter(r -> r.name().equals(p.resource())).isPresent())
-                        .map(ObservedPod::name).findFirst().orElse("a pod") + " is being let through"));
+                        .map(ObservedPod::name).findFirst().orElse("A pod")
+                        + " is being released from the scheduling gate."));
     }
 
     private Condition exclusive() {
@@ -259,7 +308,7 @@ final class Conditions {
         }
         if (!s.unknowns().isEmpty() && !s.declared().deleting()) {
             return no("Exclusive", "EvidenceMissing",
-                    Remedies.pods(s.unknowns()) + " may be running, and the group's record does not know it");
+                    Remedies.pods(s.unknowns()) + NOT_RECORDED);
         }
         var found = s.record().unsettled(Instance::ungated);
         if (!found.isEmpty() || !s.ungated().isEmpty()) {
@@ -268,18 +317,20 @@ final class Conditions {
                     && found.stream().allMatch(i -> s.pod(i).map(ObservedPod::deleted).orElse(true));
             if (deleted) {
                 return no("Exclusive", "NotGated",
-                        names + " never passed the gate; it is deleted, and its stop is not proven yet");
+                        names + " never passed the scheduling gate."
+                                + " The deletion has begun, but the stop is not proven yet.");
             }
             return no("Exclusive", "NotGated", names
-                    + " never passed the gate and may run; it is adopted where it runs once it is alone on an online owner"
-                    + (s.declared().run() == Declaration.Run.ALWAYS ? "" : " and spec.run is Always")
-                    + ", else delete it");
+                    + " never passed the scheduling gate and may be running. The group adopts such a"
+                    + " pod in place once it is the only instance and runs on an online owner"
+                    + (s.declared().run() == Declaration.Run.ALWAYS ? "" : ", provided that spec.run is Always")
+                    + ". Otherwise, delete the pod.");
         }
         if (doubts.isEmpty() && s.declared().deleting()) {
             return new Condition("Exclusive", Answer.UNKNOWN, "Deleting", DELETING);
         }
         return doubts.isEmpty()
-                ? new Condition("Exclusive", Answer.TRUE, "NoOtherInstance", "nothing else can be running")
+                ? new Condition("Exclusive", Answer.TRUE, "NoOtherInstance", "No other instance can be running.")
                 : no("Exclusive", "EvidenceMissing", doubted(s, doubts));
     }
 
@@ -299,31 +350,36 @@ final class Conditions {
         if (s.record().unsettled().isEmpty() && s.ungated().isEmpty() && s.unknowns().isEmpty()
                 && s.record().held().isEmpty()) {
             return new Condition("Suspended", Answer.TRUE, "VotesMissing",
-                    "stopped, proven" + (s.declared().run() == Declaration.Run.ALWAYS ? resumes() : paused("; ")));
+                    Sentences.join("Quorum is lost, and all pods are proven stopped.",
+                            s.declared().run() == Declaration.Run.ALWAYS ? resumes() : paused()));
         }
         if (s.declared().run() == Declaration.Run.PAUSED) {
             return no("Suspended", "Paused",
-                    "spec.run is Paused: what runs is left alone, nothing is started or moved");
+                    "Quorum is lost, but spec.run is Paused: running pods"
+                            + " keep running, and nothing is started or moved.");
         }
         if (s.declared().quorum().onLoss() == QuorumPolicy.OnLoss.FREEZE
                 && (s.record().held().isPresent() || s.contradictory())) {
-            return no("Suspended", "Frozen", "onLoss is Freeze: what runs is left alone, nothing is started or moved");
+            return no("Suspended", "Frozen",
+                    "Quorum is lost, but spec.quorum.onLoss is Freeze: running"
+                            + " pods keep running, and nothing is started or moved.");
         }
         return no("Suspended", "StopNotProven", (s.record().unsettled().isEmpty()
                 ? Remedies.pods(Stream.concat(s.ungated().stream(), s.unknowns().stream()).toList())
-                : Remedies.names(s.record().unsettled())) + " may be running; the stop is not proven yet");
+                : Remedies.names(s.record().unsettled()))
+                + " may still be running. Quorum is lost, but the stop is not proven yet.");
     }
 
     /** Owners that do not exist any more bring no quorum back. */
     private String resumes() {
         return DeletedOwners.remedyIfQuorumImpossible(s).isPresent()
-                ? "; resumes once spec.nodes names enough nodes that exist"
-                : "; resumes by itself when quorum is back";
+                ? "The group resumes once spec.nodes lists enough existing nodes."
+                : "The group resumes automatically when quorum is restored.";
     }
 
     private Condition stalled() {
-        return StalledCondition.of(s, doubts).map(r -> new Condition("Stalled", Answer.TRUE, r.reason(), r.message()))
-                .orElseGet(() -> no("Stalled", "NoPersonNeeded", ""));
+        return stall.map(r -> new Condition("Stalled", Answer.TRUE, r.reason(), r.message()))
+                .orElseGet(() -> no("Stalled", "NoPersonNeeded", fencing()));
     }
 
     /**
@@ -354,8 +410,9 @@ final class Conditions {
             return no("Ready", exclusive.reason(), exclusive.message());
         }
         return new Condition("Ready", Answer.TRUE, "Active",
-                "active on " + s.record().held().map(Claim::node).orElse("") + " under epoch " + s.record().epoch()
-                        + leftOut());
+                "The group is active on " + s.record().held().map(Claim::node).orElse("") + " under epoch "
+                        + s.record().epoch()
+                        + "." + leftOut());
     }
 
     /** Owners that no group can use before a person has done something: the next loss would be late to tell. */
@@ -364,18 +421,18 @@ final class Conditions {
             return "";
         }
         return s.list().stream().map(s.state()::node).filter(ObservedNode::leftOut)
-                .map(n -> "; " + n.name() + " stays out of service: " + FenceTaint.byHand(n.name()))
+                .map(n -> " Node " + n.name() + " stays out of service. " + FenceTaint.byHand(n.name()))
                 .collect(Collectors.joining());
     }
 
     /** What may still run, and where. */
     static String doubted(Situation s, List<Doubt> doubts) {
         return doubts.stream().map(Doubt::instance).map(i -> i.pod()
-                + (i.node().isEmpty() ? " may still be started" : " may still run on " + i.node())
+                + (i.node().isEmpty() ? " may still be started" : " may still be running on " + i.node())
                 + (s.replaced(i)
-                        ? " (another machine now)"
+                        ? " (a different machine now has that name)"
                         : s.node(i.node()).map(n -> " (" + s.state().standing(n.name()).words() + ")").orElse("")))
-                .collect(Collectors.joining(", ")) + ".";
+                .collect(Collectors.joining(". ")) + ".";
     }
 
     private static Condition no(String type, String reason, String message) {

@@ -6,6 +6,7 @@ import io.quorate.core.owners.Situation;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Lists;
+import io.quorate.core.record.Sentences;
 import io.quorate.core.report.Report.Answer;
 import io.quorate.core.report.Report.Condition;
 import io.quorate.core.rules.NextPod;
@@ -34,7 +35,7 @@ final class ReadyToFailOver {
         if (s.declared().run() != Declaration.Run.ALWAYS) {
             return new Condition(TYPE, Answer.FALSE,
                     s.declared().run() == Declaration.Run.PAUSED ? "Paused" : "Stopped",
-                    "spec.run is not Always: nothing is moved");
+                    "The group does not fail over because spec.run is not Always.");
         }
         var pending = OwnerChange.refusal(s);
         if (pending.isPresent()) {
@@ -48,8 +49,8 @@ final class ReadyToFailOver {
                 : Lists.filter(s.list(), n -> !Quorum.without(s.state(), s.list(), n).yes());
         if (!fatal.isEmpty()) {
             return new Condition(TYPE, Answer.FALSE, "NoMargin",
-                    "the loss of " + String.join(" or ", fatal) + " would cost the quorum"
-                            + DeletedOwners.remedy(s).map(r -> "; " + r).orElse(""));
+                    "The group would lose quorum if " + String.join(" or ", fatal) + " failed."
+                            + DeletedOwners.remedy(s).map(r -> " " + r).orElse(""));
         }
         var then = s.without(active.get());
         var inTheWay = StartBlockers.afterwards(then);
@@ -58,30 +59,33 @@ final class ReadyToFailOver {
         }
         var refusing = s.state().surroundings().refusing();
         if (refusing.isPresent()) {
-            return new Condition(TYPE, Answer.FALSE, NextPod.REFUSED, "if " + active.get()
-                    + " were lost, the next pod would be refused: " + refusing.get());
+            return new Condition(TYPE, Answer.FALSE, NextPod.REFUSED, "If " + active.get()
+                    + " failed, the API server would reject the replacement pod: " + refusing.get());
         }
         var node = s.state().node(active.get());
         return proof(s, node).map(p -> new Condition(TYPE, Answer.TRUE, "SuccessorReady",
-                "next: " + then.successor().orElse("") + ", once " + node.name() + p))
-                .orElseGet(() -> new Condition(TYPE, Answer.FALSE, "NoFencing", "if " + active.get()
-                        + " were lost, only a person could say that it is off: " + remedy(node.fencer()) + votes(s)));
+                "If " + node.name() + " fails, the group starts on " + then.successor().orElse("") + " once "
+                        + node.name() + p + "."))
+                .orElseGet(() -> new Condition(TYPE, Answer.FALSE, "NoFencing", "If " + active.get()
+                        + " failed, an administrator would have to confirm that it is powered off. "
+                        + remedy(node.fencer()) + votes(s)));
     }
 
     private static Condition blocked(Situation then, String active, Refusal refusal) {
-        var lost = "if " + active + " were lost, ";
+        var lost = "If " + active + " failed, ";
         return refusal.reason().equals(StartBlockers.NO_OWNER)
-                ? new Condition(TYPE, Answer.FALSE, "NoSuccessor", lost + "nobody could follow: "
-                        + StartBlockers.barred(Lists.filter(then.owners(), o -> !o.node().equals(active))))
+                ? new Condition(TYPE, Answer.FALSE, "NoSuccessor",
+                        Sentences.join(lost + "no other owner could take over.",
+                                StartBlockers.barred(Lists.filter(then.owners(), o -> !o.node().equals(active)))))
                 : new Condition(TYPE, Answer.FALSE, refusal.reason(),
-                        lost + "the group could not start: " + refusal.message());
+                        lost + "the group could not start elsewhere. " + refusal.message());
     }
 
     private static String remedy(ObservedNode.Fencer fencer) {
         return switch (fencer) {
-            case BROKEN -> "its FencingMethod is not Ready; kubectl get fencingmethods -o wide says why";
-            case PERSON -> "its FencingMethod waits for one; declare another that does not";
-            case NOTHING, METHOD -> "declare a FencingMethod that selects it";
+            case BROKEN -> "Its FencingMethod is not Ready. Run `kubectl get fencingmethods -o wide` to see why.";
+            case PERSON -> "Its FencingMethod needs manual confirmation. Create another one that does not.";
+            case NOTHING, METHOD -> "Create a FencingMethod that selects the node.";
         };
     }
 
@@ -90,34 +94,39 @@ final class ReadyToFailOver {
         var testimony = s.state().surroundings().testimony();
         if (Lists.any(s.record().unsettled(),
                 i -> s.record().mandate().filter(m -> m.guards(i)).isPresent() && !s.guarded(i))) {
-            return "; or add SelfFenced to spec.fencing.evidence" + (s.state().surroundings().shared().isEmpty()
-                    ? ": then agents can prove it"
-                    : ", if writes that arrive late do no harm to its shared volumes");
+            return " Or add SelfFenced to spec.fencing.evidence" + (s.state().surroundings().shared().isEmpty()
+                    ? ", so that the agents can prove the stop."
+                    : ", if delayed writes cannot harm the group's shared volumes.");
         }
         if (!testimony.allAgentsAvailable()) {
             return testimony.unavailableAgents().isEmpty()
                     ? ""
-                    : "; or see to the agent on " + String.join(", ", new TreeSet<>(testimony.unavailableAgents().keySet()))
-                            + ": kubectl get pods -A -o wide -l app.kubernetes.io/name=quorate,app.kubernetes.io/component=agent";
+                    : " Or repair the agent on "
+                            + String.join(", ", new TreeSet<>(testimony.unavailableAgents().keySet()))
+                            + ". To find its pod, run `kubectl get pods -A -o wide"
+                            + " -l app.kubernetes.io/name=quorate,app.kubernetes.io/component=agent`.";
         }
         if (s.record().withoutVotes()) {
-            return "; or open the UDP port agent.port between its nodes, whose agents do not get each other's votes,"
-                    + " and see that these are of the same version";
+            return " Or restore voting: the agents on the group's nodes do not receive"
+                    + " each other's votes. Open the UDP port agent.port between the"
+                    + " nodes, and check that the agents run the same version.";
         }
         if (s.list().size() < VotingConfig.MIN_VOTERS) {
-            return "; or list a third node: then agents can prove it";
+            return " Or add a third node to spec.nodes, so that the agents can prove the stop.";
         }
         return testimony.podHasAgentVolume()
                 ? ""
-                : "; or delete its pod once: the next one has votes to lose, by which agents can prove it";
+                : " Or delete the pod once. It has no agent volume, so the agent"
+                        + " cannot self-fence it; its replacement gets one.";
     }
 
     /** What would prove by itself that all has stopped there, if nothing were heard of the node any more. */
     private static Optional<String> proof(Situation s, ObservedNode node) {
         var without = withoutVotes(s, node);
         return s.guarded(node)
-                ? Optional.of(" has lost its votes; if only the API server does not reach it, once "
-                        + without.map(w -> node.name() + w).orElse("a person has switched it off"))
+                ? Optional.of(" has lost its votes. If the node only loses its connection"
+                        + " to the API server, the group fails over once "
+                        + without.map(w -> node.name() + w).orElse("an administrator has powered it off"))
                 : without;
     }
 
@@ -126,10 +135,10 @@ final class ReadyToFailOver {
             return Optional.of(" is fenced");
         }
         if (s.declared().accepts(Evidence.Kind.Unfenced)) {
-            return Optional.of(" is silent");
+            return Optional.of(" has stopped sending heartbeats");
         }
         return s.declared().accepts(Evidence.Kind.NodeDeleted)
-                ? Optional.of("'s Node object is gone")
+                ? Optional.of("'s Node object is deleted")
                 : Optional.empty();
     }
 }

@@ -31,29 +31,34 @@ public final class RelocationAnswers {
         var node = request.to().or(request::awayFrom).orElse("");
         if (!s.declared().lists(node)) {
             return new Report.Asked(request.name(), Relocations.Phase.REFUSED,
-                    node + " is no owner of the group; owners: "
-                            + String.join(", ", s.declared().nodes()));
+                    "Node " + node + " is not an owner of the group. The owners are "
+                            + String.join(", ", s.declared().nodes()) + ".");
         }
         if (!request.until().isAfter(s.state().now())) {
             return request.moved()
-                    ? new Report.Asked(request.name(), Relocations.Phase.COMPLETED, "stayed until " + request.until())
-                    : new Report.Asked(request.name(), Relocations.Phase.EXPIRED, "ended at " + request.until());
+                    ? new Report.Asked(request.name(), Relocations.Phase.COMPLETED,
+                            "The group moved as requested, and the Relocation ended at " + request.until() + ".")
+                    : new Report.Asked(request.name(), Relocations.Phase.EXPIRED,
+                            "The Relocation expired at " + request.until() + " before the move was complete.");
         }
         if (ruling.filter(request::equals).isEmpty()) {
-            return new Report.Asked(request.name(), Relocations.Phase.REFUSED, "an older request rules: "
-                    + ruling.map(Relocation::name).orElse("") + "; delete it, and ask again");
+            return new Report.Asked(request.name(), Relocations.Phase.REFUSED, "The older Relocation "
+                    + ruling.map(Relocation::name).orElse("")
+                    + " is still in effect. Delete it, and create this one again.");
         }
         if (request.moved() && !Relocations.failed(s, request) || moved(s, request)) {
-            return new Report.Asked(request.name(), Relocations.Phase.STAYING, "stays until " + request.until());
+            return new Report.Asked(request.name(), Relocations.Phase.STAYING,
+                    "The group has moved. The Relocation stays in effect until " + request.until() + ".");
         }
         var target = request.to().flatMap(s::owner).filter(Owner::barred);
-        return new Report.Asked(request.name(), Relocations.Phase.WAITING, target.map(o -> node + ": " + o.message())
+        return new Report.Asked(request.name(), Relocations.Phase.WAITING, target.map(Owner::message)
                 .or(() -> Relocations.failed(s, request)
-                        ? Optional.of("the group failed on " + node + ", and is not sent there again: fix what fails,"
-                                + " delete this Relocation, and create another")
+                        ? Optional.of("The group failed on " + node
+                                + " and is not moved there again."
+                                + " Fix the cause, delete this Relocation, and create a new one.")
                         : Optional.empty())
                 .or(() -> StartBlockers.refusal(s).or(() -> ClaimReview.inTheWay(s)).map(Refusal::message))
-                .orElse("moves"));
+                .orElse("The group is moving."));
     }
 
     /** The group is ready where it is asked to be. */

@@ -149,7 +149,7 @@ public record Report(Optional<String> activeNode, long epoch, Quorum quorum, Lis
             var object = s.state().surroundings().objects().get(resource.name());
             return Optional
                     .of(new Shown(resource.name(), object != null && object.yes() ? "Ready" : "Waiting", "", "", "",
-                            object == null ? "not seen" : object.reason()));
+                            object == null ? "the object has not been read yet" : object.reason()));
         }
         var unsettled = s.record().unsettled(resource.name());
         if (unsettled.isEmpty()) {

@@ -13,6 +13,7 @@ import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.ReleaseReason;
+import io.quorate.core.record.Sentences;
 import io.quorate.core.record.Workload;
 import io.quorate.core.report.Report.Doubt;
 import io.quorate.core.rules.Failover;
@@ -53,15 +54,16 @@ final class StalledCondition {
         }
         if (s.contradictory() && several(s)) {
             return refuse("Contradiction",
-                    "several instances may be running and nothing says which is right: "
-                            + Remedies.names(s.record().unsettled()) + "; stop all but one: kubectl -n "
-                            + s.declared().namespace() + " delete pod NAME");
+                    "Several instances may be running, and Quorate cannot tell which one is right: "
+                            + Remedies.names(s.record().unsettled()) + ". Stop all but one with `kubectl -n "
+                            + s.declared().namespace() + " delete pod NAME`.");
         }
         if (!s.declared().deleting() && misplaced(s)) {
             return refuse("Contradiction",
                     Remedies.names(s.record().unsettled().stream().filter(Instance::ungated).toList())
-                            + " never passed the gate and may run where the group may not; delete: kubectl -n "
-                            + s.declared().namespace() + " delete pod NAME");
+                            + " never passed the scheduling gate and may be running where the group is"
+                            + " not allowed to run. Delete each such pod with `kubectl -n "
+                            + s.declared().namespace() + " delete pod NAME`.");
         }
         if (!s.declared().deleting()) {
             var problems = new ArrayList<String>();
@@ -71,7 +73,7 @@ final class StalledCondition {
                 }
             }
             if (!problems.isEmpty()) {
-                return refuse("InvalidWorkload", problems.stream().sorted().collect(Collectors.joining("; ")));
+                return refuse("InvalidWorkload", Sentences.join(problems.stream().sorted().toList()));
             }
         }
         return expression(s).or(() -> pending(s)).or(() -> gone(s)).or(() -> fence(s, doubts)).or(() -> lost(s))
@@ -148,7 +150,7 @@ final class StalledCondition {
         return s.record().held().map(Claim::node).filter(s::lost).flatMap(n -> Failover.refusal(s)
                 .filter(Refusal::lasting).filter(r -> !r.reason().equals(StartBlockers.NO_OWNER) || !endsByItself(s))
                 .flatMap(r -> refuse(r.reason(),
-                        n + " is lost, and the group cannot start elsewhere: " + r.message())));
+                        "Node " + n + " has failed, and the group cannot start elsewhere. " + r.message())));
     }
 
     /** Another group moves, a node comes up or serves again, or the group is to wait for its node. */
@@ -205,7 +207,7 @@ final class StalledCondition {
         return s.declared().run() != Declaration.Run.ALWAYS || s.declared().deleting()
                 ? Optional.empty()
                 : DeletedOwners.remedyIfQuorumImpossible(s)
-                        .flatMap(r -> refuse("OwnersGone", "the quorum does not come back by itself: " + r));
+                        .flatMap(r -> refuse("OwnersGone", "Quorum cannot be restored automatically. " + r));
     }
 
     /** Its pods may run on no owner that is there: before somebody changes them, the nodes or a claim, nothing helps. */
@@ -246,12 +248,13 @@ final class StalledCondition {
         var all = s.quorum().yes() && !there.isEmpty()
                 && !Lists.any(there, o -> !o.reason().equals(AVOIDED) && !failed.contains(o.node()));
         return all
-                ? refuse("AllOwnersAvoided", there.stream()
-                        .map(o -> o.node() + ": "
-                                + (o.reason().equals(AVOIDED) ? o.message() : "has not come up there"))
-                        .collect(Collectors.joining("; "))
-                        + "; see the pod's log and events, and fix what fails there; then create a"
-                        + " Relocation with spec.to to start on a node at once")
+                ? refuse("AllOwnersAvoided", "The group has failed on every online owner. " + there.stream()
+                        .map(o -> o.reason().equals(AVOIDED)
+                                ? o.message()
+                                : "It did not start successfully on " + o.node() + ".")
+                        .collect(Collectors.joining(" "))
+                        + " Check the pod's logs and events, and fix the cause. Then create a"
+                        + " Relocation with spec.to to start on a node immediately.")
                 : Optional.empty();
     }
 

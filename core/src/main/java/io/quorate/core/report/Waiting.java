@@ -21,16 +21,17 @@ public final class Waiting {
             var earlier = s.record().unsettled(pod.resource());
             if (!earlier.isEmpty()) {
                 all.add(Refusal.of("Start of " + pod.resource(), WAITING,
-                        "the next pod waits until " + Remedies.names(earlier) + " is proven stopped"));
+                        "The next pod waits for proof that " + Remedies.names(earlier) + " stopped."));
             } else if (!StartBlockers.declared(s, pod.resource())) {
                 all.add(Refusal.of("Start of " + pod.resource(), StartBlockers.UNKNOWN_RESOURCE,
-                        pod.name() + " is of resource " + pod.resource() + ", which spec.resources does not name"));
+                        pod.name() + " belongs to resource " + pod.resource()
+                                + ", which is not listed in spec.resources."));
             }
         }
         for (var instance : s.record().unsettled()) {
             s.pod(instance).filter(p -> Stopping.due(s, instance, p) && !Stopping.inTurn(s, instance, p))
                     .ifPresent(p -> all.add(Refusal.of("Stop of " + instance.resource(), WAITING,
-                            p.name() + " runs until what needs it has stopped")));
+                            p.name() + " keeps running until the resources that depend on it have stopped.")));
         }
         return all;
     }

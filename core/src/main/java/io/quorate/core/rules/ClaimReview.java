@@ -20,7 +20,8 @@ import java.util.Optional;
  */
 public final class ClaimReview {
 
-    public static final String BARE = "no controller would recreate the pod: run it under a StatefulSet, Deployment or Job";
+    public static final String BARE = "No controller would recreate the pod."
+            + " Run it under a StatefulSet, Deployment or Job.";
 
     private ClaimReview() {}
 
@@ -125,7 +126,8 @@ public final class ClaimReview {
     private static Optional<Refusal> refused(Situation s) {
         return s.state().surroundings().refusing()
                 .filter(_ -> !urgent(s) && s.record().held().map(Claim::node).filter(s::online).isPresent())
-                .map(why -> Refusal.of("Start", NextPod.REFUSED, "the next pod would be refused: " + why));
+                .map(why -> Refusal.of("Start", NextPod.REFUSED,
+                        "The API server would reject the replacement pod: " + why));
     }
 
     /** Why a move that is due is not made, or a node not left on which the group fails. */
@@ -140,7 +142,7 @@ public final class ClaimReview {
         return refusal(s).or(() -> ApplicationFailures.unlimited(s)
                 ? Optional.of(move(ReleaseReason.ApplicationFailures,
                         inTheWay(s).orElseGet(() -> Refusal.of("Move", "NoLimit",
-                                "spec.failover.applicationFailures sets no limit"))))
+                                "spec.failover.applicationFailures sets no limit on failures."))))
                 : Optional.empty());
     }
 
@@ -163,6 +165,6 @@ public final class ClaimReview {
     static Optional<Refusal> underWay(Situation s) {
         return Lists.find(s.record().unsettled(), i -> !s.record().rightful(i)
                 || s.pod(i).filter(p -> !p.deleted()).isEmpty())
-                .map(i -> Refusal.of("Move", "UnderWay", "waits until " + i.pod() + " has stopped"));
+                .map(i -> Refusal.of("Move", "UnderWay", "The group waits until " + i.pod() + " has stopped."));
     }
 }

@@ -82,18 +82,20 @@ public final class Failback {
     private static Optional<Refusal> stays(Situation s, String active, String earlier) {
         var what = "Failback to " + earlier;
         if (!s.declared().failback().automatic()) {
-            return Optional.of(Refusal.of(what, "FailbackNever", "spec.failback.policy is Never"));
+            return Optional.of(Refusal.of(what, "FailbackNever", "spec.failback.policy is Never."));
         }
         if (Relocations.ruling(s.state()).isPresent()) {
-            return Optional.of(Refusal.of(what, "Relocation", "a relocation says where the group is to be"));
+            return Optional
+                    .of(Refusal.of(what, "Relocation", "A Relocation currently determines where the group runs."));
         }
         if (target(s, active).isEmpty()) {
-            return Optional.of(Refusal.of(what, "LessPreferred", active + " keeps more of the preferred constraints"));
+            return Optional.of(Refusal.of(what, "LessPreferred",
+                    "Node " + active + " satisfies more of the preferred constraints."));
         }
         return due(s, active).isEmpty()
                 ? Optional.of(Refusal.of(what, "LessPreferred",
-                        "the group would start on an owner that keeps more of the"
-                                + " preferred constraints"))
+                        "The group would start on a different owner, which"
+                                + " satisfies more of the preferred constraints."))
                 : ClaimReview.unplanned(s).map(r -> r.to(what));
     }
 
@@ -103,7 +105,7 @@ public final class Failback {
         var what = "Failback to " + target;
         var up = s.state().node(target).record().filter(r -> r.recovery() == NodeRecord.Recovery.UP);
         if (up.isEmpty()) {
-            return Optional.of(Refusal.of(what, "NotUp", target + " does not count as up yet"));
+            return Optional.of(Refusal.of(what, "NotUp", "Node " + target + " is not recorded as up yet."));
         }
         var struck = Succession.struck(s.state(), target, what);
         if (struck.isPresent()) {
@@ -122,18 +124,21 @@ public final class Failback {
                 .map(d -> d.time().plus(AFTER_A_MISS)).filter(t -> t.isAfter(s.state().now()));
         if (again.isPresent()) {
             return again.map(t -> Refusal.until(what, "PlaceTaken",
-                    "the group left for it and found its place taken; tried again from " + t, t));
+                    "During the last failback, " + target + " was no longer available. The next attempt is at " + t
+                            + " or later.",
+                    t));
         }
         var soaked = up.get().since().plus(policy.soak());
         if (soaked.isAfter(s.state().now())) {
-            return Optional.of(Refusal.until(what, "Soaking", target + " has to be up until " + soaked, soaked));
+            return Optional.of(Refusal.until(what, "Soaking",
+                    "Node " + target + " must stay up until " + soaked + " first.", soaked));
         }
         if (!policy.windowed()) {
             return Optional.empty();
         }
         var window = s.state().surroundings().window();
         if (window.isEmpty()) {
-            return Optional.of(Refusal.of(what, "WindowUnknown", "the calendar window could not be evaluated"));
+            return Optional.of(Refusal.of(what, "WindowUnknown", "The failback window could not be evaluated."));
         }
         if (window.get().problem().isPresent()) {
             return window.get().problem().map(why -> Refusal.of(what, "WindowUnknown", why));
@@ -141,8 +146,8 @@ public final class Failback {
         return window.get().open()
                 ? Optional.empty()
                 : Optional.of(new Refusal(what, "WindowClosed",
-                        "waits for the calendar window" + window.get().changesAt()
-                                .map(t -> ", which opens at " + t).orElse(", which never opens"),
+                        "The group waits for the failback window" + window.get().changesAt()
+                                .map(t -> ", which opens at " + t + ".").orElse(", which never opens."),
                         window.get().changesAt().isPresent() ? Lasts.FOR_A_WHILE : Lasts.UNTIL_CHANGED,
                         window.get().changesAt()));
     }

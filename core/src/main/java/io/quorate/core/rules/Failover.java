@@ -15,8 +15,8 @@ import java.util.Optional;
  */
 public final class Failover {
 
-    private static final String UNLISTED = " is no owner any more, and is not left for nothing: free an owner, or list it in"
-            + " spec.nodes again; ";
+    private static final String UNLISTED = " is no longer an owner, but the group stays there until it can start"
+            + " elsewhere. Make an owner available, or add the node to spec.nodes again. ";
 
     private Failover() {}
 
@@ -48,7 +48,7 @@ public final class Failover {
                 : ClaimReview.inTheWay(s);
         if (inTheWay.isPresent()) {
             return refuse(node, inTheWay.get().reason(),
-                    (owner ? "" : node.name() + UNLISTED) + inTheWay.get().message());
+                    (owner ? "" : "Node " + node.name() + UNLISTED) + inTheWay.get().message());
         }
         if (!owner) {
             return Optional.empty();
@@ -61,7 +61,7 @@ public final class Failover {
         // Its kubelet answers: of all evidence only a fence can come.
         return node.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced)
                 ? Optional.empty()
-                : refuse(node, "EvidenceMissing", node.name() + " is not Ready" + unfenced(node));
+                : refuse(node, "EvidenceMissing", "Node " + node.name() + " is not Ready" + unfenced(node));
     }
 
     /** The same for what is told: only where nothing else keeps the group from moving. */
@@ -73,7 +73,7 @@ public final class Failover {
     }
 
     public static String unfenced(ObservedNode node) {
-        return ", and nothing can fence it: look at its kubelet, or switch " + node.name() + " off";
+        return " and cannot be fenced. Check its kubelet, or power off " + node.name() + ".";
     }
 
     private static String remedy(Situation s) {

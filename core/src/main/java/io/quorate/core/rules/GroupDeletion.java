@@ -42,13 +42,15 @@ public final class GroupDeletion {
             next = next.admit(pod.admitted(node, UngatedPods.machine(s, node), 0, s.state().now()));
         }
         return List.of(new Step.WriteRecord(next, Change.GroupDeleted, pods.stream().map(ObservedPod::name)
-                .collect(Collectors.joining(", ")) + " may still run"));
+                .collect(Collectors.joining(", "))
+                + " may still be running. The group is not deleted until the stop is proven."));
     }
 
     public static List<Step> steps(Situation s) {
         var kept = released(s);
         if (s.recorded() && !kept.equals(s.record())) {
-            return List.of(new Step.WriteRecord(kept, Change.GroupDeleted, "claim released"));
+            return List.of(new Step.WriteRecord(kept, Change.GroupDeleted,
+                    "The group is being deleted and has released its claim."));
         }
         var steps = new ArrayList<Step>();
         for (var pod : s.state().pods()) {
@@ -56,9 +58,10 @@ public final class GroupDeletion {
             var unsettled = instance.filter(i -> !i.settled()).isPresent();
             if (pod.gate() && !pod.deleted() && (unsettled || pod.held() && instance.isEmpty())) {
                 // A late patch of another operator could still open it, or a late claim admit it.
-                steps.add(new Step.DeletePod(pod, "GroupDeleted: taken back"));
+                steps.add(new Step.DeletePod(pod,
+                        "GroupDeleted: the pod has not started, and its group is being deleted"));
             } else if (pod.held() && !unsettled) {
-                steps.add(new Step.LetPodGo(pod, "GroupDeleted: released"));
+                steps.add(new Step.LetPodGo(pod, "GroupDeleted: the group no longer manages the pod"));
             }
         }
         if (!steps.isEmpty() || !inDoubt(s).isEmpty()) {

@@ -2,6 +2,7 @@ package io.quorate.core.rules;
 
 import io.quorate.core.owners.Situation;
 import io.quorate.core.record.Lists;
+import io.quorate.core.record.Sentences;
 import io.quorate.core.record.Workload;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.spec.Resource;
@@ -32,7 +33,7 @@ public final class NextPod {
         }
         for (var resource : s.declared().workloads()) {
             if (s.state().workload(resource.name()) instanceof Workload.Refused next && sleeps(s, next)) {
-                return List.of(new Step.WakeWorkload(next.workload(), "its next pod was refused"));
+                return List.of(new Step.WakeWorkload(next.workload(), "the API server rejected its next pod"));
             }
         }
         return List.of();
@@ -46,10 +47,10 @@ public final class NextPod {
     /** Why there is none yet. */
     static Refusal awaited(Situation s, String what, Resource resource, Workload.Valid workload) {
         var kept = kept(s, resource).stream()
-                .map(p -> "; " + p.name() + " has stopped, and its object is kept by the finalizer "
-                        + String.join(", ", p.awaited()) + ": see to it that it is taken off")
+                .map(p -> " " + p.name() + " has stopped, but its Pod object is kept by the finalizer "
+                        + String.join(", ", p.awaited()) + ". Make sure that the finalizer is removed.")
                 .sorted().collect(Collectors.joining());
-        return Refusal.passing(what, "Waiting", "waits for the next pod of " + words(workload) + kept);
+        return Refusal.passing(what, "Waiting", waiting(workload) + kept);
     }
 
     private static List<ObservedPod> kept(Situation s, Resource resource) {
@@ -61,9 +62,13 @@ public final class NextPod {
     static Refusal refused(Situation s, String what, Workload.Refused next) {
         var until = next.since().plus(PATIENCE);
         return until.isAfter(s.state().now())
-                ? Refusal.until(what, "Waiting", "waits for the next pod of " + words(next.workload()), until)
-                : Refusal.of(what, REFUSED, "the next pod of " + words(next.workload())
-                        + " is refused; it comes once that is mended: " + next.why());
+                ? Refusal.until(what, "Waiting", waiting(next.workload()), until)
+                : Refusal.of(what, REFUSED, "The API server rejects the next pod of " + words(next.workload())
+                        + Sentences.detail(next.why()) + ". Fix the cause; the pod is then created automatically.");
+    }
+
+    private static String waiting(Workload.Valid workload) {
+        return "The group is waiting for " + words(workload) + " to create its next pod.";
     }
 
     private static String words(Workload.Valid workload) { return workload.kind() + " " + workload.name(); }

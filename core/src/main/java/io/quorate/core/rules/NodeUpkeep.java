@@ -80,7 +80,7 @@ public final class NodeUpkeep {
                 ? Optional.empty()
                 : Optional.of(new Step.WriteNodeRecord(next, next.allocations().equals(before.allocations())
                         ? node.name() + " is " + recovery.name().toLowerCase(Locale.ROOT)
-                        : "room of a group that is gone"));
+                        : "releasing the capacity that a deleted group had reserved"));
     }
 
     /** Known not to exist; a group about which nothing is known may. */
@@ -173,7 +173,9 @@ public final class NodeUpkeep {
                 .anyMatch(a -> a.epoch() > s.record().epoch());
         return kept
                 ? List.of(new Step.WriteRecord(s.record().giveUp(),
-                        Change.GivenUp, "nothing is claimed under epoch " + (s.record().epoch() + 1)))
+                        Change.GivenUp,
+                        "The group skips epoch " + (s.record().epoch() + 1)
+                                + ": it reserved capacity but claimed no node."))
                 : List.of();
     }
 
@@ -184,6 +186,7 @@ public final class NodeUpkeep {
         var next = listed ? kept : kept.unlistedBy(s.declared().key());
         return next.equals(record)
                 ? Optional.empty()
-                : Optional.of(new Step.WriteNodeRecord(next, listed ? "no longer claimed" : "no owner any more"));
+                : Optional.of(new Step.WriteNodeRecord(next,
+                        listed ? "the node is no longer claimed" : "the node is no longer an owner"));
     }
 }

@@ -16,7 +16,7 @@ public final class OwnerChange {
 
     private static final String WHAT = "Change of owners";
     private static final String PENDING = "OwnersPending";
-    private static final String NOT_YET = "spec.nodes is not taken over yet: ";
+    private static final String NOT_YET = "The change to spec.nodes is not applied yet because ";
 
     private OwnerChange() {}
 
@@ -35,7 +35,8 @@ public final class OwnerChange {
         var withdrawn = NodeUpkeep.farewell(s, leaving);
         return withdrawn.isEmpty()
                 ? List.of(new Step.WriteRecord(s.record().withOwners(s.declared().nodes()),
-                        Change.OwnersChanged, String.join(", ", s.declared().nodes())))
+                        Change.OwnersChanged,
+                        "The group's owners are now " + String.join(", ", s.declared().nodes()) + "."))
                 : withdrawn;
     }
 
@@ -48,9 +49,9 @@ public final class OwnerChange {
         return switch (next.verdict()) {
             case YES -> Optional.empty();
             case OPEN -> Optional.of(Refusal.passing(WHAT, PENDING,
-                    NOT_YET + "whether the group has quorum under it is not decided yet, " + next.words()));
-            case NO -> refuse("the group would have no quorum under it, " + next.words()
-                    + "; bring these nodes on line, or correct spec.nodes");
+                    NOT_YET + "it is not clear yet whether the new list has quorum. " + next.words("The new list")));
+            case NO -> refuse("the group would lose quorum. " + next.words("The new list")
+                    + " Bring these nodes online, or correct spec.nodes.");
         };
     }
 

@@ -31,18 +31,22 @@ public final class Rebuild {
             // Another operator may have admitted these in the lost record, and be about to open them.
             var doubtful = s.doubtful();
             if (!doubtful.isEmpty()) {
-                return doubtful.stream().<Step>map(p -> new Step.DeletePod(p, "TakenBack: the group record was lost"))
+                return doubtful.stream().<Step>map(
+                        p -> new Step.DeletePod(p, "TakenBack: the group's record was lost before the pod started"))
                         .toList();
             }
         }
         if (!s.recorded() && s.floor() == 0 && s.unknowns().isEmpty()) {
             // Written before anything else, so that later its absence means that it was lost.
-            return List.of(new Step.WriteRecord(merged(s), Change.Created, "the group has a record now"));
+            return List.of(new Step.WriteRecord(merged(s), Change.Created, "The group's record was created."));
         }
-        return List.of(new Step.WriteRecord(merged(s), Change.Rebuilt, lost && !cleared
-                ? (s.recorded() ? "the group record says epoch " + s.record().epoch() : "there is no group record")
-                        + ", and there has been epoch " + s.floor()
-                : cleared ? "all that may run is of one claim" : "the group record did not know what is there"));
+        return List.of(new Step.WriteRecord(merged(s), Change.Rebuilt,
+                "The group's record was rebuilt because " + (lost && !cleared
+                        ? (s.recorded() ? "it was at epoch " + s.record().epoch() : "it was missing")
+                                + ", although the group had reached epoch " + s.floor() + "."
+                        : cleared
+                                ? "all pods that may be running now belong to one claim."
+                                : "it did not list all pods that may be running.")));
     }
 
     private static GroupRecord merged(Situation s) {

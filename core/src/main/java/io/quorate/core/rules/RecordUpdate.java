@@ -32,10 +32,10 @@ public final class RecordUpdate {
         }
         if (s.record().held().isPresent() && next.held().isEmpty()) {
             return write(next, Change.Released, Stream.concat(
-                    next.claim().map(c -> "the claim on " + c.node() + " ends, " + c.reason()).stream(),
+                    next.claim().map(ClaimMessages::released).stream(),
                     Lists.filter(turned(s.record(), next), Instance::settled).stream()
                             .map(RecordUpdate::proof))
-                    .collect(Collectors.joining("; ")));
+                    .collect(Collectors.joining(" ")));
         }
         return proven(s, settled, next).orElseGet(() -> {
             if (!counted.equals(settled)) {
@@ -46,7 +46,8 @@ public final class RecordUpdate {
             }
             return known.equals(counted)
                     ? write(next, Change.Rebooted,
-                            next.held().map(Claim::node).orElse("") + " has booted, and is claimed as before")
+                            "Node " + next.held().map(Claim::node).orElse("")
+                                    + " has rebooted. The group keeps its claim on the node.")
                     : write(next, Change.Started, ready(s.record(), known));
         });
     }
@@ -69,7 +70,7 @@ public final class RecordUpdate {
         return next.equals(s.record())
                 ? List.of()
                 : write(next, Change.Finished,
-                        "Jobs that have done their work: " + new TreeSet<>(next.finished().values()));
+                        "The list of completed Jobs is now " + new TreeSet<>(next.finished().values()) + ".");
     }
 
     private static Optional<List<Step>> proven(Situation s, GroupRecord settled, GroupRecord next) {
@@ -82,13 +83,15 @@ public final class RecordUpdate {
                 .isPresent());
         if (!alive.isEmpty()) {
             return Optional.of(write(next, Change.Contradicted,
-                    Remedies.names(alive) + " was recorded as stopped, and may run"));
+                    Remedies.names(alive)
+                            + " had been recorded as stopped but may still be running. New proof of the stop is needed."));
         }
         var told = turned(before, settled);
         return Optional.of(told.isEmpty()
-                ? write(next, Change.Located, Remedies.names(changed) + ": another node or boot than recorded")
+                ? write(next, Change.Located,
+                        "The group's record now has the current node and boot of " + Remedies.names(changed) + ".")
                 : write(next, Lists.any(told, Instance::settled) ? Change.Evidence : Change.Deletion,
-                        told.stream().map(RecordUpdate::proof).collect(Collectors.joining(", "))));
+                        told.stream().map(RecordUpdate::proof).collect(Collectors.joining(" "))));
     }
 
     /** Instances of which another state is known than before. */
@@ -98,19 +101,21 @@ public final class RecordUpdate {
     }
 
     private static String proof(Instance instance) {
-        return Remedies.names(List.of(instance)) + instance.evidence().map(e -> " has stopped (" + e.kind() + ")")
-                .orElse(" is deleted, and not proven stopped yet");
+        return Remedies.names(List.of(instance))
+                + instance.evidence().map(e -> " is proven stopped (evidence: " + e.kind() + ").")
+                        .orElse(" is being deleted but is not proven stopped yet.");
     }
 
     private static String failures(GroupRecord record) {
         var last = record.failures().getLast();
-        return last.times().size() + (last.times().size() == 1 ? " failure of " : " failures of ") + last.resource()
-                + " since " + last.times().getFirst();
+        return "Resource " + last.resource() + " has failed " + last.times().size()
+                + (last.times().size() == 1 ? " time on " : " times on ") + last.node()
+                + " since " + last.times().getFirst() + ".";
     }
 
     private static String ready(GroupRecord before, GroupRecord now) {
         return Remedies.names(Lists.filter(now.unsettled(),
-                i -> i.readyAt().isPresent() && !before.unsettled().contains(i))) + " became ready";
+                i -> i.readyAt().isPresent() && !before.unsettled().contains(i))) + " became ready.";
     }
 
     private static GroupRecord ready(Situation s, GroupRecord record) {

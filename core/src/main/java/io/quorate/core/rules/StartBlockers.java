@@ -11,6 +11,7 @@ import io.quorate.core.proof.Sequence;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
+import io.quorate.core.record.Sentences;
 import io.quorate.core.record.Workload;
 import io.quorate.core.spec.Resource;
 import io.quorate.core.state.NodeHealth;
@@ -30,7 +31,7 @@ public final class StartBlockers {
 
     public static final String UNKNOWN_RESOURCE = "UnknownResource";
 
-    public static final String PAUSED = "spec.run is Paused: nothing is started, stopped or moved";
+    public static final String PAUSED = "spec.run is Paused, so nothing is started, stopped or moved.";
 
     public static final String NO_OWNER = "NoEligibleOwner";
 
@@ -86,7 +87,7 @@ public final class StartBlockers {
 
     private static Optional<Refusal> byHand(Situation s) {
         if (s.declared().deleting()) {
-            return refuse("Deleting", "the group is being deleted");
+            return refuse("Deleting", "The group is being deleted.");
         }
         return switch (s.declared().run()) {
             case ALWAYS -> Optional.empty();
@@ -99,21 +100,29 @@ public final class StartBlockers {
         var running = Stream.concat(s.record().unsettled().stream().filter(i -> !i.ungated()).map(Instance::pod),
                 s.ungated().stream().map(ObservedPod::name)).toList();
         var found = s.record().unsettled().stream().filter(Instance::ungated).map(Instance::pod).toList();
-        return "spec.run is Stopped; " + (found.isEmpty()
-                ? running.isEmpty() ? "set Always to start it" : "not proven stopped yet: " + String.join(", ", running)
-                : String.join(", ", found) + " never passed the gate and runs on; delete it to stop it");
+        return "spec.run is Stopped. " + (found.isEmpty()
+                ? running.isEmpty() ? "Set it to Always to start the group." : unproven(String.join(", ", running))
+                : String.join(", ", found) + " never passed the scheduling gate, and Quorate does"
+                        + " not stop such a pod. Delete it to stop it.");
+    }
+
+    private static String unproven(String pods) {
+        return "There is no proof yet that " + pods + " stopped.";
     }
 
     private static Optional<Refusal> knowledge(Situation s) {
         if (!s.unknowns().isEmpty()) {
             return passing("Waiting",
-                    "waits until the group's record knows of " + Remedies.pods(s.unknowns())
-                            + ", which may be running");
+                    "The group waits until its record lists " + Remedies.pods(s.unknowns())
+                            + ", which may be running.");
         }
         if (s.contradictory()) {
-            return refuse("Contradiction", "several instances may be running and nothing says which is right");
+            return refuse("Contradiction",
+                    "Several instances may be running, and Quorate cannot tell which one is right.");
         }
-        return s.quorum().yes() ? Optional.empty() : passing("Waiting", "waits for quorum: " + s.quorum().words());
+        return s.quorum().yes()
+                ? Optional.empty()
+                : passing("Waiting", "Nothing starts without quorum. " + s.quorum().words());
     }
 
     /** Something earlier may still be running. */
@@ -125,13 +134,13 @@ public final class StartBlockers {
         if (!found.isEmpty() || !s.ungated().isEmpty()) {
             var names = Stream.concat(found.stream().map(i -> i.pod() + " on " + i.node()),
                     s.ungated().stream().map(p -> p.name() + p.node().map(n -> " on " + n).orElse("")));
-            return refuse("NotGated", "nothing is started beside " + names.distinct().sorted()
-                    .collect(Collectors.joining(", ")) + ", which never passed the gate");
+            return refuse("NotGated", "Nothing is started alongside " + names.distinct().sorted()
+                    .collect(Collectors.joining(", ")) + ", which never passed the scheduling gate.");
         }
         var earlier = s.record().unsettled(i -> !s.record().rightful(i));
         return earlier.isEmpty()
                 ? Optional.empty()
-                : passing("EvidenceMissing", Remedies.names(earlier) + " is not proven stopped");
+                : passing("EvidenceMissing", unproven(Remedies.names(earlier)));
     }
 
     /** A resource that was renamed is the same workload: its old instance and the new one must not run at once. */
@@ -141,11 +150,11 @@ public final class StartBlockers {
             return Optional.empty();
         }
         return others.stream().allMatch(i -> s.pod(i).map(ObservedPod::deleted).orElse(true))
-                ? passing("EvidenceMissing", Remedies.names(others) + " is not proven stopped")
+                ? passing("EvidenceMissing", unproven(Remedies.names(others)))
                 : refuse(UNKNOWN_RESOURCE, others.stream()
-                        .map(i -> i.pod() + " on " + i.node() + " is of resource " + i.resource())
+                        .map(i -> i.pod() + " on " + i.node() + " belongs to resource " + i.resource())
                         .collect(Collectors.joining(", "))
-                        + ", which spec.resources does not name: name it there, or delete the pod");
+                        + ", which is not listed in spec.resources. Add the resource there, or delete the pod.");
     }
 
     public static boolean declared(Situation s, String resource) {
@@ -159,7 +168,7 @@ public final class StartBlockers {
                 problems.addAll(one);
             }
         }
-        return problems.isEmpty() ? Optional.empty() : refuse("InvalidWorkload", String.join("; ", problems));
+        return problems.isEmpty() ? Optional.empty() : refuse("InvalidWorkload", Sentences.join(problems));
     }
 
     private static Optional<Refusal> settling(Situation s) {
@@ -180,13 +189,11 @@ public final class StartBlockers {
                 : Refusal.of(WHAT, NO_OWNER, nobody(s)));
     }
 
-    public static String nobody(Situation s) { return "no owner can take over: " + barred(s.owners()); }
+    public static String nobody(Situation s) { return Sentences.join("No owner can take over.", barred(s.owners())); }
 
     /** Those that cannot take over, each with why. */
     public static String barred(List<Owner> owners) {
-        return owners.stream().filter(Owner::barred)
-                .map(o -> o.node() + " (" + (o.message().isEmpty() ? o.reason() : o.message()) + ")")
-                .collect(Collectors.joining(", "));
+        return Sentences.join(owners.stream().filter(Owner::barred).map(Owner::message).toList());
     }
 
     private static Optional<Refusal> passing(String reason, String message) {
@@ -217,24 +224,26 @@ public final class StartBlockers {
                 case Workload.Done(String why, boolean _) -> Refusal.of(what(resource), "NothingToRun", why);
                 case Workload.Failed(String why, boolean _) -> Refusal.of(what(resource), "NothingToRun", why);
                 case Workload.None _,Workload.Invalid _ -> Refusal.of(what(resource), "NoWorkload",
-                        "no pod waits at the gate: label the pod template of one StatefulSet,"
-                                + " Deployment or Job quorate.io/group: " + s.declared().name()
+                        "No pod of the group is waiting at the scheduling gate. Label the pod template"
+                                + " of one StatefulSet, Deployment or Job with `quorate.io/group: "
+                                + s.declared().name()
                                 + (resource.name().equals(Resource.MAIN.name())
                                         ? ""
-                                        : ", quorate.io/resource: " + resource.name())
-                                + unnamed(s));
+                                        : "` and `quorate.io/resource: " + resource.name())
+                                + "`." + unnamed(s));
             });
         }
         var twin = twin(s, resource);
         if (twin.isPresent()) {
             return Optional.of(Refusal.of(what(resource), "EvidenceMissing", Remedies.names(List.of(twin.get()))
-                    + " was made by the same workload, for resource " + twin.get().resource()
-                    + ", and is not proven stopped"));
+                    + " was created by the same workload for resource " + twin.get().resource()
+                    + " and is not proven stopped yet."));
         }
         if (pods.size() > 1) {
             return Optional.of(Refusal.of(what(resource), "SeveralPods",
                     pods.stream().map(ObservedPod::name).sorted().collect(Collectors.joining(", "))
-                            + " wait at the gate, and only one may pass: bring the workload down to one replica"));
+                            + " are waiting at the scheduling gate, but only one pod may"
+                            + " start. Scale the workload down to one replica."));
         }
         return otherGates(what(resource), pods.getFirst()).or(() -> unserved(s, what(resource)));
     }
@@ -246,7 +255,8 @@ public final class StartBlockers {
         return waits.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Refusal.passing(what(resource), "WaitsForResource",
-                        resource.name() + " starts after " + String.join(", ", waits)));
+                        "Resource " + resource.name() + " waits for these resources to be ready: "
+                                + String.join(", ", waits) + "."));
     }
 
     /** An instance of the same workload from when its template named another resource: both must not run at once. */
@@ -260,8 +270,8 @@ public final class StartBlockers {
         var others = s.candidates().stream().filter(p -> !declared(s, p.resource())).toList();
         return others.isEmpty()
                 ? ""
-                : others.stream().map(p -> p.name() + " is of resource " + p.resource()).sorted()
-                        .collect(Collectors.joining(", ", "; ", ", which spec.resources does not name"));
+                : others.stream().map(p -> p.name() + " belongs to resource " + p.resource()).sorted()
+                        .collect(Collectors.joining(", ", " ", ", which is not listed in spec.resources."));
     }
 
     /** Why the gate of a pod that is admitted already is not opened. */
@@ -279,7 +289,7 @@ public final class StartBlockers {
         return pod.otherGates().isEmpty()
                 ? Optional.empty()
                 : Optional.of(Refusal.of(what, "OtherGates", pod.name() + " has other scheduling gates: "
-                        + String.join(", ", pod.otherGates()) + "; it is let through when they are gone"));
+                        + String.join(", ", pod.otherGates()) + ". Quorate releases the pod once they are removed."));
     }
 
     /** Whether an instance may be started on the claimed node. */
@@ -289,17 +299,18 @@ public final class StartBlockers {
 
     private static Optional<Refusal> unfit(Situation s, String name) {
         if (!s.list().contains(name)) {
-            return Optional.of(Refusal.on(name, "OwnerRemoved", "it is no owner any more"));
+            return Optional.of(Refusal.on(name, "OwnerRemoved", "Node " + name + " is no longer an owner."));
         }
         var node = s.state().node(name);
         var standing = s.state().standing(name);
         if (standing != NodeHealth.ONLINE) {
-            return Optional.of(Refusal.on(name, standing.reason(), standing.words()));
+            return Optional.of(Refusal.on(name, standing.reason(), standing.describe(name)));
         }
         // What the claim let through may run on, on the machine that had the name then.
         return s.record().held().filter(c -> !node.machine().sameMachine(c.machine())).isPresent()
                 ? Optional.of(
-                        Refusal.on(name, "MachineReplaced", "another machine has its name than when it was claimed"))
+                        Refusal.on(name, "MachineReplaced",
+                                "A different machine has taken the name " + name + " since the node was claimed."))
                 : Succession.unfit(s.state(), node).map(u -> u.refusal(name));
     }
 
@@ -307,6 +318,7 @@ public final class StartBlockers {
     private static Optional<Refusal> unserved(Situation s, String what) {
         return s.record().held().map(Claim::node).flatMap(n -> unfit(s, n)).map(
                 b -> Refusal.of(what, b.reason(),
-                        s.record().held().get().node() + " is claimed, and nothing is started there: " + b.message()));
+                        "The group has claimed " + s.record().held().get().node() + " but cannot start a pod there. "
+                                + b.message()));
     }
 }

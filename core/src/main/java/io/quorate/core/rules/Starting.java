@@ -64,7 +64,7 @@ public final class Starting {
 
     /** Held anew, a pod has another version: what was about to be done with it under a lost record fails. */
     private static Step hold(ObservedPod pod, String why) {
-        return new Step.HoldPod(pod, pod.held() ? "it was held under a record that is lost" : why);
+        return new Step.HoldPod(pod, pod.held() ? "its finalizer was added under a record that has been lost" : why);
     }
 
     private static List<Step> begin(Situation s, Resource resource) {
@@ -79,12 +79,12 @@ public final class Starting {
         }
         var pod = StartBlockers.candidates(s, resource).getFirst();
         if (!pod.heldNow()) {
-            return List.of(hold(pod, "before it is admitted"));
+            return List.of(hold(pod, "the pod needs the finalizer before it is admitted"));
         }
         var node = s.state().node(target.get());
         if (held.isPresent()) {
             return List.of(new Step.WriteRecord(made(s, pruned(s).admit(instance(s, pod, held.get()))),
-                    Change.Admitted, pod.name() + " on " + node.name()));
+                    Change.Admitted, "Pod " + pod.name() + " is admitted to start on " + node.name() + "."));
         }
         return claim(s, node, why(s, node.name()), List.of(pod));
     }
@@ -127,7 +127,7 @@ public final class Starting {
             next = next.admit(instance(s, pod, claim));
         }
         return List.of(new Step.WriteRecord(made(s, next),
-                Change.of(why.action()), node.name() + " under epoch " + epoch + " (" + why.reason() + ")"));
+                Change.of(why.action()), ClaimMessages.claimed(entry)));
     }
 
     /** The node that was left may be heard of again by now; then nothing is known of when it fell silent. */
@@ -187,7 +187,7 @@ public final class Starting {
 
     private static List<Step> allot(ObservedNode node, Allocation allocation) {
         return node.record().<List<Step>>map(r -> List.of(new Step.WriteNodeRecord(r.allot(allocation),
-                "room for epoch " + allocation.epoch()))).orElse(List.of());
+                "reserving capacity for epoch " + allocation.epoch()))).orElse(List.of());
     }
 
     private static Allocation allocation(Situation s, long epoch, Map<String, Long> requests) {
@@ -215,13 +215,13 @@ public final class Starting {
             return List.of(hold(pod.get(), "its finalizer is missing"));
         }
         return List.of(shown(s, claim.get(), new Step.OpenGate(pod.get(), claim.get().node(), claim.get().epoch(),
-                "claimed under epoch " + claim.get().epoch())));
+                "the node is claimed under epoch " + claim.get().epoch())));
     }
 
     /** Nothing runs under an epoch that the record alone knows. */
     private static Step shown(Situation s, Claim claim, Step next) {
         return s.state().shownEpoch() < claim.epoch()
-                ? new Step.ShowEpoch(claim.epoch(), "before anything runs under it")
+                ? new Step.ShowEpoch(claim.epoch(), "the status must show the epoch before a pod runs under it")
                 : next;
     }
 

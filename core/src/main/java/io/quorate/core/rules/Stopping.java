@@ -26,7 +26,8 @@ public final class Stopping {
         for (var pod : s.state().pods()) {
             s.record().instance(pod.uid()).ifPresentOrElse(i -> known(s, i, pod, steps), () -> {
                 if (pod.gate() && pod.stale() && !pod.deleted()) {
-                    steps.add(new Step.DeletePod(pod, "StaleRevision: its controller makes another revision by now"));
+                    steps.add(new Step.DeletePod(pod,
+                            "StaleRevision: its controller now creates pods of a different revision"));
                 } else if (StopProof.shows(pod) && !pod.forced() && pod.node().filter(s::lost).isPresent()) {
                     // Its kubelet cannot take the object away any more, and its name stays taken until then.
                     steps.add(new Step.ForceDeletePod(pod, Evidence.Kind.StopProof.name()));
@@ -51,7 +52,8 @@ public final class Stopping {
             }
         } else if (pod.terminal() && !pod.deleted() && s.record().rightful(instance) && !s.contradictory()) {
             steps.add(new Step.DeletePod(pod,
-                    "Ended: its containers have ended; its controller recreates it, unless its work is done"));
+                    "Ended: its containers have terminated; its controller"
+                            + " recreates it unless its work is complete"));
         }
     }
 
@@ -69,10 +71,13 @@ public final class Stopping {
 
     private static String why(Situation s) {
         if (s.contradictory()) {
-            return "TakenBack: it never ran, and another that may be running could be the right one";
+            return "TakenBack: the pod never ran, and another pod that may be running could be the right one";
         }
-        return s.record().held().map(c -> "NotClaimed: " + c.node() + " is claimed, under epoch " + c.epoch())
-                .or(() -> s.record().claim().map(Claim::reason)).or(() -> s.halt().map(Enum::name))
+        return s.record().held()
+                .map(c -> "NotClaimed: the pod is not part of the current claim on " + c.node() + " under epoch "
+                        + c.epoch())
+                .or(() -> s.record().claim().map(c -> c.reason() + ": the group has released its claim on " + c.node()))
+                .or(() -> s.halt().map(Enum::name))
                 .orElse("NotClaimed");
     }
 

@@ -25,7 +25,8 @@ public final class UngatedPods {
                     ? List.of()
                     : found.stream().flatMap(i -> s.pod(i).stream())
                             .filter(p -> !p.held() && !p.deleted())
-                            .<Step>map(p -> new Step.HoldPod(p, "found running without having passed the gate"))
+                            .<Step>map(
+                                    p -> new Step.HoldPod(p, "the pod is running but never passed the scheduling gate"))
                             .toList();
         }
         var next = s.record();
@@ -36,7 +37,7 @@ public final class UngatedPods {
             names.add(pod.name());
         }
         return List.of(new Step.WriteRecord(next, Change.Found,
-                String.join(", ", names) + " runs, and never passed the gate"));
+                String.join(", ", names) + " may be running but never passed the scheduling gate."));
     }
 
     static Machine machine(Situation s, String node) {

@@ -40,17 +40,20 @@ final class VotingRecordUpdates {
 
     static Step writeStep(Situation s, GroupRecord next) {
         return next.mandate().filter(VotingRecord::isWithdrawn).isPresent()
-                ? new Step.WriteRecord(next, Change.WithoutVotes, "it runs without votes of its nodes: "
+                ? new Step.WriteRecord(next, Change.WithoutVotes, "The group now runs without self-fencing because "
                         + s.state().surroundings().testimony().withdrawal().map(VotingRecordUpdates::words)
-                                .orElse("the agent of its own does not halt it any more"))
-                : new Step.WriteRecord(next, Change.Votes, "its nodes halt it once they have lost each other");
+                                .orElse("the agent on its node no longer guards its pods."))
+                : new Step.WriteRecord(next, Change.Votes,
+                        "Self-fencing is active: the agent stops the group's pods if their node loses its votes.");
     }
 
     private static String words(AgentObservations.Withdrawal why) {
         return switch (why) {
-            case LEAVING -> "agent.leaving is set";
+            case LEAVING -> "the chart value agent.leaving is set.";
             case PEERS_UNREACHABLE ->
-                "their agents do not get each other's; open the UDP port agent.port between them, and see that they can write to /var/lib/quorate and are of the same version";
+                "the agents on its nodes do not receive each other's votes. Open the"
+                        + " UDP port agent.port between the nodes, and check that the agents"
+                        + " can write to /var/lib/quorate and run the same version.";
         };
     }
 

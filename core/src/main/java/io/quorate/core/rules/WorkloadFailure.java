@@ -82,7 +82,7 @@ public record WorkloadFailure(ReleaseReason reason, String resource, GroupRecord
 
     private static Optional<WorkloadFailure> unready(Situation s) {
         return Lists.find(s.record().unsettled(), i -> Unready.isPastDeadline(s, i)).map(
-                i -> unready(s, i, ReleaseReason.InstanceNotReady, "for longer than failover.notReadyFor"));
+                i -> unready(s, i, ReleaseReason.InstanceNotReady, "for longer than spec.failover.notReadyFor"));
     }
 
     private static WorkloadFailure unready(Situation s, Instance instance, ReleaseReason why, String words) {

@@ -37,8 +37,8 @@ public record GroupState(Instant now, Duration downAfter, Declaration declared, 
     public GroupState sensible() {
         return recorded instanceof Recorded.Present(var record, var _)
                 ? Contradiction.in(record).map(c -> new GroupState(now, downAfter, declared, shownEpoch,
-                        new Recorded.Unreadable("the group's record contradicts itself, " + c.part() + ": " + c.what()
-                                + "; nothing is started or stopped. " + Recorded.Unreadable.REMEDY),
+                        new Recorded.Unreadable("The group's record is inconsistent (" + c.part() + ": " + c.what()
+                                + "). Nothing is started or stopped. " + Recorded.Unreadable.REMEDY),
                         nodes, pods, workloads, surroundings)).orElse(this)
                 : this;
     }

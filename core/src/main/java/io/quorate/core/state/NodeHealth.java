@@ -5,28 +5,32 @@ package io.quorate.core.state;
  */
 public enum NodeHealth {
     /** Heard of and Ready. */
-    ONLINE("Online", "online"),
+    ONLINE("Online", "online", "is online"),
     /** Heard of, not Ready, not yet for long. */
-    SUSPECT("NotReady", "not Ready, for less than the grace period"),
+    SUSPECT("NotReady", "not Ready, within the grace period", "is not Ready, but its grace period has not expired yet"),
     /** Neither heard of nor silent for long enough, since the operator can see. */
-    UNPROVEN("Unproven", "no Lease renewal seen yet"),
+    UNPROVEN("Unproven", "no heartbeat seen yet",
+            "has not sent a heartbeat (Lease renewal) since the operator began watching"),
     /** Silent together with most nodes, not yet for long enough to be believed. */
-    MASS_SILENCE("MostNodesSilent", "silent together with most nodes, not believed yet"),
+    MASS_SILENCE("MostNodesSilent", "no heartbeats, like most nodes; not treated as failed yet",
+            "stopped sending heartbeats together with most nodes, so it is not treated as failed yet"),
     /** Heard of, but not Ready for the grace period. */
-    NOT_READY("NotReady", "not Ready"),
+    NOT_READY("NotReady", "not Ready", "is not Ready"),
     /** Its kubelet may have been heard of lately, and neither its agent nor its votes are there any more. */
-    APART("NodeSilent", "lost by the group's other nodes"),
+    APART("NodeSilent", "unreachable from the group's other nodes", "is unreachable from the group's other nodes"),
     /** Its Lease has not been renewed for the grace period. */
-    SILENT("NodeSilent", "Lease silent"),
+    SILENT("NodeSilent", "no heartbeats", "sends no heartbeats (Lease renewals)"),
     /** There is no Node object of that name. */
-    NO_NODE("NodeMissing", "no such node");
+    NO_NODE("NodeMissing", "no Node object", "does not exist");
 
     private final String reason;
     private final String words;
+    private final String predicate;
 
-    NodeHealth(String reason, String words) {
+    NodeHealth(String reason, String words, String predicate) {
         this.reason = reason;
         this.words = words;
+        this.predicate = predicate;
     }
 
     /** Counts towards gaining quorum. */
@@ -54,4 +58,9 @@ public enum NodeHealth {
 
     /** The same for people. */
     public String words() { return words; }
+
+    /** The same as a full sentence about a node. */
+    public String describe(String node) {
+        return "Node " + node + " " + predicate + ".";
+    }
 }

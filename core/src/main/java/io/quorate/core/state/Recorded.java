@@ -36,7 +36,7 @@ public sealed interface Recorded {
     record Unreadable(String why) implements Recorded {
 
         /** What a person can do about it. */
-        public static final String REMEDY = "Restore the record as it was, or, once everything of the group is stopped,"
-                + " take off its finalizer and delete it";
+        public static final String REMEDY = "Restore the record as it was. Or, once all pods of the group have"
+                + " stopped, remove the record's finalizer and delete the record.";
     }
 }

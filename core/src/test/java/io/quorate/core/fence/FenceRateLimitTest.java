@@ -20,7 +20,8 @@ class FenceRateLimitTest {
     void of_ten_nodes_three_are_fenced_within_a_minute() {
         assertThat(held("d", 10, begun(2), waiting("d", 0))).isEmpty();
         assertThat(held("d", 10, begun(3), waiting("d", 0)))
-                .contains("waits: 3 of the 10 nodes of zone a may be fenced within a minute");
+                .contains("Fencing is rate limited: at most 3 of the 10 nodes of zone a may"
+                        + " be fenced per minute. This fence waits for its turn.");
     }
 
     @Test

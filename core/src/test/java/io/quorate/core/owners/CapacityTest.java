@@ -58,7 +58,8 @@ class CapacityTest {
                 group: {nodes: [n1, n2]}
                 nodes: {n1: "online, free cpu 8 memory 1.5"}
                 pods: {db-0: "gated, asks cpu 2 memory 2"}
-                """)).map(Refusal::message).contains("asks for 2 memory, 1.5 free");
+                """)).map(Refusal::message)
+                .contains("Node n1 has too little memory: the group requests 2, and the node has 1.5 free.");
     }
 
     @Test

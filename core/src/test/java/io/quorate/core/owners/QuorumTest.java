@@ -63,7 +63,7 @@ class QuorumTest {
         assertThat(quorum("""
                 group: {nodes: [n1, n2, n3, n4]}
                 nodes: {n2: silent 40s, n3: missing, n4: not-ready 40s}
-                """).missing()).containsExactly("n2 (Lease silent)", "n3 (no such node)", "n4 (not Ready)");
+                """).missing()).containsExactly("n2 (no heartbeats)", "n3 (no Node object)", "n4 (not Ready)");
     }
 
     @Test

@@ -11,19 +11,20 @@ class UnsatisfiableTest {
     void groups_that_wait_for_each_other_never_start() {
         assertThat(why("[start after shop/a]", "ready on n2; same node as shop/b", "idle; start after shop/orders-db"))
                 .isEqualTo(
-                        "waits for itself: shop/orders-db for shop/a for shop/b for shop/orders-db; take one of these"
-                                + " out of spec.constraints");
+                        "The group can never start because its constraints form a cycle:"
+                                + " shop/orders-db waits for shop/a waits for shop/b waits for"
+                                + " shop/orders-db. Remove one of these constraints from spec.constraints.");
     }
 
     @Test
     void groups_that_must_be_together_may_not_refuse_each_other() {
         assertThat(why("[same node as shop/a, apart from shop/b]", "ready on n2; same node as shop/b", "idle"))
-                .isEqualTo("must be on the node of shop/a and shop/b, and shop/orders-db must not be with shop/b; take"
-                        + " one of these out of spec.constraints");
+                .isEqualTo("The group must run on the same node as shop/a and shop/b, but shop/orders-db must not"
+                        + " share a node with shop/b. Remove one of these constraints from spec.constraints.");
         assertThat(why("[same node as shop/a]", "ready on n2; apart from shop/orders-db", "idle"))
-                .contains("shop/a must not be with shop/orders-db");
+                .contains("shop/a must not share a node with shop/orders-db");
         assertThat(why("[same node as shop/a, same node as shop/b]", "idle; apart from shop/b", "idle"))
-                .contains("shop/a must not be with shop/b");
+                .contains("shop/a must not share a node with shop/b");
     }
 
     @Test
@@ -34,8 +35,9 @@ class UnsatisfiableTest {
 
     @Test
     void groups_that_must_be_together_need_an_owner_in_common() {
-        assertThat(why("[same node as shop/a]", "ready on n3; owners n3 and n4", "idle")).isEqualTo("must be on the"
-                + " node of shop/a, and no node is an owner of all of them; name one in spec.nodes of each");
+        assertThat(why("[same node as shop/a]", "ready on n3; owners n3 and n4", "idle")).isEqualTo(
+                "The group must run on the same node as shop/a, but these groups have no"
+                        + " owner in common. Add a common node to spec.nodes of each group.");
         assertThat(why("[same node as shop/a]", "ready on n3; owners n3 and n2", "idle")).isEmpty();
         assertThat(why("[same node as shop/gone]", "idle", "idle")).isEmpty();
     }

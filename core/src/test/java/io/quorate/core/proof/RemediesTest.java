@@ -19,25 +19,27 @@ class RemediesTest {
     @Test
     void the_machine_is_switched_off_first_and_the_word_is_for_the_boot_of_the_deletion() {
         assertThat(remedy(LOST.formatted("", "silent 40s, boot 2"))).isEqualTo(
-                "Switch n1 off, make sure that it is off, then: kubectl taint node n1 node.kubernetes.io/out-of-service"
-                        + "=nodeshutdown:NoExecute, or: kubectl quorate confirm-stopped n1 --boot-id boot-1");
+                "Power off n1. Make sure that the machine is off, then run `kubectl taint"
+                        + " node n1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or"
+                        + " `kubectl quorate confirm-stopped n1 --boot-id boot-1`.");
     }
 
     @Test
     void only_what_the_group_accepts_is_asked_for() {
-        assertThat(remedy(LOST.formatted(", accepts: [NodeDeleted]", "silent 40s"))).endsWith("kubectl delete node n1")
+        assertThat(remedy(LOST.formatted(", accepts: [NodeDeleted]", "silent 40s")))
+                .endsWith("`kubectl delete node n1`.")
                 .doesNotContain("taint", "confirm-stopped");
         assertThat(remedy(LOST.formatted(", accepts: []", "silent 40s")))
-                .isEqualTo("The group accepts no manual confirmation: bring n1 back, or accept OutOfService or Attested"
-                        + " (spec.fencing.evidence).");
+                .isEqualTo("The group accepts no manual confirmation. Bring n1 back, or add"
+                        + " OutOfService or Attested to spec.fencing.evidence.");
         assertThat(remedy(LOST.formatted(", accepts: [NodeFenced]", "silent 40s")))
-                .contains("bring n1 back, declare a FencingMethod that selects it, or accept");
+                .contains("Bring n1 back, create a FencingMethod that selects it, or add");
     }
 
     @Test
     void a_taint_that_is_not_believed_is_set_again_after_the_machine_is_off() {
-        assertThat(remedy(LOST.formatted("", "silent 40s, contradicted"))).contains("is not believed",
-                "Switch the machine off, remove the taint, set it again.");
+        assertThat(remedy(LOST.formatted("", "silent 40s, contradicted"))).contains("taint is ignored",
+                "Power off the machine, remove the taint, and set it again.");
     }
 
     @Test
@@ -47,16 +49,18 @@ class RemediesTest {
 
     @Test
     void of_another_machine_under_the_name_nothing_is_proven_by_its_word() {
-        assertThat(remedy(LOST.formatted("", "online, another machine"))).contains("Another machine has the name n1",
-                "system uuid system-n1 is off").doesNotContain("confirm-stopped", "taint");
+        assertThat(remedy(LOST.formatted("", "online, another machine")))
+                .contains("A different machine now has the name n1",
+                        "system UUID system-n1 is powered off")
+                .doesNotContain("confirm-stopped", "taint");
     }
 
     @Test
     void a_fence_that_is_under_way_is_waited_for_and_one_that_failed_is_told_of() {
         assertThat(remedy(LOST.formatted("", "silent 40s, fenceable, fence running of boot 1 covers db-0")))
-                .isEqualTo("Fence fence-n1 running.");
+                .isEqualTo("The state of NodeFence fence-n1 is running.");
         assertThat(remedy(LOST.formatted("", "silent 40s, fenceable, fence failed of boot 1 covers db-0")))
-                .startsWith("Fence fence-n1 failed. Switch n1 off");
+                .startsWith("The state of NodeFence fence-n1 is failed. Power off n1");
     }
 
     @Test
@@ -68,14 +72,15 @@ class RemediesTest {
     @Test
     void where_there_is_no_node_object_the_machine_is_brought_back_or_confirmed_off() {
         assertThat(remedy(LOST.formatted("", "missing"))).startsWith("There is no Node object n1 any more")
-                .endsWith("confirm-stopped n1 --boot-id boot-1");
+                .endsWith("confirm-stopped n1 --boot-id boot-1`.");
         assertThat(remedy(LOST.formatted(", accepts: [OutOfService]", "missing"))).doesNotContain("confirm-stopped");
     }
 
     @Test
     void an_object_that_is_gone_without_proof_is_said_to_be() {
         assertThat(remedy(LOST.formatted("", "silent 40s").replaceAll("pods: .*", "")))
-                .startsWith("Its object is gone without proof (finalizer removed?). Switch n1 off");
+                .startsWith("The Pod object was removed without proof that the pod stopped; its"
+                        + " finalizer may have been removed by hand. Power off n1");
     }
 
     private static String remedy(String text) {

@@ -38,14 +38,14 @@ class ConditionsTest {
     void suspended_is_not_said_while_a_pod_may_run_that_never_passed_the_gate() {
         var condition = condition("Suspended", SUSPENDED + "pods: {db-0: \"on n1, running\"}");
         assertThat(condition.answer()).isEqualTo(Answer.FALSE);
-        assertThat(condition.message()).startsWith("db-0 on n1 may be running");
+        assertThat(condition.message()).startsWith("db-0 on n1 may still be running");
     }
 
     @Test
     void suspended_is_not_said_while_a_pod_may_run_that_the_record_does_not_know() {
         var condition = condition("Suspended", SUSPENDED + "pods: {db-0: \"on n1, held, epoch 1, running\"}");
         assertThat(condition.answer()).isEqualTo(Answer.FALSE);
-        assertThat(condition.message()).startsWith("db-0 on n1 may be running");
+        assertThat(condition.message()).startsWith("db-0 on n1 may still be running");
     }
 
     @Test
@@ -116,7 +116,7 @@ class ConditionsTest {
 
     @Test
     void what_does_not_resume_by_itself_is_not_said_to() {
-        assertThat(condition("Suspended", SUSPENDED).message()).contains("resumes by itself");
+        assertThat(condition("Suspended", SUSPENDED).message()).contains("resumes automatically");
         assertThat(condition("Suspended", SUSPENDED.replace("n3]}", "n3], run: Paused}")))
                 .returns(Answer.TRUE, Condition::answer)
                 .satisfies(c -> assertThat(c.message()).contains("spec.run is Paused"));

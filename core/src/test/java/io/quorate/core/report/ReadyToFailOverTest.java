@@ -23,7 +23,7 @@ class ReadyToFailOverTest {
                 record: {epoch: 1, claim: held n1}
                 """);
         assertThat(condition.answer()).isEqualTo(Answer.TRUE);
-        assertThat(condition.message()).isEqualTo("next: n2, once n1 is fenced");
+        assertThat(condition.message()).isEqualTo("If n1 fails, the group starts on n2 once n1 is fenced.");
     }
 
     @Test
@@ -32,7 +32,7 @@ class ReadyToFailOverTest {
                 group: {nodes: [n1, n2, n3]}
                 nodes: {n2: silent 60s}
                 record: {epoch: 1, claim: held n1}
-                """).message()).isEqualTo("the loss of n1 or n3 would cost the quorum");
+                """).message()).isEqualTo("The group would lose quorum if n1 or n3 failed.");
     }
 
     @Test
@@ -57,7 +57,7 @@ class ReadyToFailOverTest {
                 group: {nodes: [n1, n2, n3]}
                 nodes: {n2: "online, cordoned", n3: "online, barrier no disk"}
                 record: {epoch: 1, claim: held n1}
-                """).message()).contains("n2 (cordoned", "n3 (no disk)");
+                """).message()).contains("n2 is cordoned", "n3 (no disk)");
     }
 
     @Test
@@ -66,8 +66,8 @@ class ReadyToFailOverTest {
                 group: {nodes: [n1, n2, n3]}
                 record: {epoch: 1, claim: held n1}
                 """)).returns("NoFencing", Condition::reason).returns(Answer.FALSE, Condition::answer)
-                .returns("if n1 were lost, only a person could say that it is off: declare a FencingMethod that"
-                        + " selects it", Condition::message);
+                .returns("If n1 failed, an administrator would have to confirm that it is"
+                        + " powered off. Create a FencingMethod that selects the node.", Condition::message);
         assertThat(condition("""
                 group: {nodes: [n1, n2, n3], accepts: [OutOfService]}
                 nodes: {n1: "online, fenceable"}
@@ -90,7 +90,7 @@ class ReadyToFailOverTest {
         assertThat(condition(text.formatted("broken method"))).returns("NoFencing", Condition::reason)
                 .extracting(Condition::message).asString().contains("is not Ready", "kubectl get fencingmethods");
         assertThat(condition(text.formatted("fenceable by a person"))).returns("NoFencing", Condition::reason)
-                .extracting(Condition::message).asString().contains("waits for one");
+                .extracting(Condition::message).asString().contains("needs manual confirmation");
     }
 
     @Test

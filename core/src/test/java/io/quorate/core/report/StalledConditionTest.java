@@ -80,7 +80,7 @@ class StalledConditionTest {
                   db-c: "on n2, held, epoch 2, deleted, running"}
                 """;
         assertThat(Planner.plan(Given.of(two)).report().condition("Stalled").message())
-                .containsOnlyOnce("Switch n1 off").containsOnlyOnce("Switch n2 off");
+                .containsOnlyOnce("Power off n1").containsOnlyOnce("Power off n2");
     }
 
     @Test

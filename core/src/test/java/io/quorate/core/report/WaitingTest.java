@@ -23,19 +23,19 @@ class WaitingTest {
     @Test
     void the_next_pod_waits_for_the_end_of_the_one_before() {
         assertThat(waiting("held n1", ", web-1: \"gated, resource web\""))
-                .containsExactly("Start of web: the next pod waits until web-0 on n1 is proven stopped");
+                .containsExactly("Start of web: The next pod waits for proof that web-0 on n1 stopped.");
     }
 
     @Test
     void a_pod_of_a_resource_that_there_is_not_says_so() {
         assertThat(waiting("held n1", ", log-0: \"gated, resource log\""))
-                .containsExactly("Start of log: log-0 is of resource log, which spec.resources does not name");
+                .containsExactly("Start of log: log-0 belongs to resource log, which is not listed in spec.resources.");
     }
 
     @Test
     void what_others_need_runs_until_they_have_stopped() {
         assertThat(waiting("released n1 because Cordoned", ""))
-                .containsExactly("Stop of db: db-0 runs until what needs it has stopped");
+                .containsExactly("Stop of db: db-0 keeps running until the resources that depend on it have stopped.");
     }
 
     private static List<String> waiting(String claim, String pods) {

@@ -88,7 +88,7 @@ class FailbackTest {
                 window: %s
                 """;
         assertThat(Failback.refusal(Situation.of(Given.of(text.formatted("closed"))), "n1"))
-                .hasValueSatisfying(r -> assertThat(r.message()).endsWith("which never opens"));
+                .hasValueSatisfying(r -> assertThat(r.message()).endsWith("which never opens."));
         assertThat(Failback.refusal(Situation.of(Given.of(text.formatted("open"))), "n1")).isEmpty();
     }
 

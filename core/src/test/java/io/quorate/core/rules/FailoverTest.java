@@ -34,20 +34,20 @@ class FailoverTest {
     @Test
     void a_node_that_is_not_ready_is_left_only_where_it_can_be_fenced() {
         assertThat(refusal(ACTIVE, "not-ready 60s, fenceable")).isEmpty();
-        assertThat(refusal(ACTIVE, "not-ready 60s")).contains("Failover from n1: EvidenceMissing", "switch n1 off");
+        assertThat(refusal(ACTIVE, "not-ready 60s")).contains("Failover from n1: EvidenceMissing", "power off n1");
     }
 
     @Test
     void no_node_is_left_where_nobody_could_follow() {
         assertThat(refusal(ALONE, "silent 60s, fenceable")).contains("Failover from n1: NoEligibleOwner",
-                "n2 (cordoned");
+                "Node n2 is cordoned");
     }
 
     @Test
     void a_node_that_is_no_owner_any_more_is_left_if_somebody_can_follow() {
         assertThat(refusal(ACTIVE.replace("on n1", "on n9").replace("held n1", "held n9"), "online")).isEmpty();
         assertThat(refusal(ALONE.replace("on n1", "on n9").replace("held n1", "held n9"), "online, cordoned"))
-                .contains("Failover from n9: NoEligibleOwner", "n9 is no owner any more", "n2 (cordoned");
+                .contains("Failover from n9: NoEligibleOwner", "n9 is no longer an owner", "Node n2 is cordoned");
     }
 
     @Test

@@ -47,7 +47,7 @@ class OwnerChangeTest {
 
         assertThat(OwnerChange.steps(s)).isEmpty();
         assertThat(OwnerChange.refusal(s)).map(Refusal::message).get().asString()
-                .contains("no quorum under it", "n8 (no such node)", "correct spec.nodes");
+                .contains("would lose quorum", "n8 (no Node object)", "correct spec.nodes");
     }
 
     @Test
@@ -59,7 +59,7 @@ class OwnerChangeTest {
                 """);
 
         assertThat(OwnerChange.steps(s)).isEmpty();
-        assertThat(OwnerChange.refusal(s)).map(Refusal::message).get().asString().contains("not decided yet");
+        assertThat(OwnerChange.refusal(s)).map(Refusal::message).get().asString().contains("not clear yet");
     }
 
     @Test

@@ -21,7 +21,7 @@ class StoppingTest {
     void what_the_claim_let_through_runs_on_and_what_lost_it_is_deleted() {
         var text = RELEASED.formatted("online", "", ", ready");
         assertThat(steps(text)).singleElement().isInstanceOf(Step.DeletePod.class).extracting(Step::reason)
-                .isEqualTo("Cordoned");
+                .isEqualTo("Cordoned: the group has released its claim on n1");
         assertThat(steps(text.replace("released n1 because Cordoned", "held n1"))).isEmpty();
     }
 

@@ -228,7 +228,7 @@ class BadInputTest {
         scene.awaitActive(2);
 
         assertThat(scene.condition("Quorate").orElseThrow().getMessage())
-                .contains("2 of 3 owners online", "nowhere (no such node)");
+                .contains("2 of 3 owners online", "nowhere (no Node object)");
         assertThat(scene.group().getStatus().owners().getFirst()).returns("nowhere", o -> o.node())
                 .returns("NodeMissing", o -> o.reason());
         scene.awaitEvent("OwnerMissing");

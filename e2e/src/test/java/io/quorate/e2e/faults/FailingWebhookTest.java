@@ -82,7 +82,7 @@ class FailingWebhookTest {
 
         assertThat(scene.awaitReason("Stalled", "WriteRefused")).contains(FAILED);
         scene.awaitReason("Exclusive", "NoOtherInstance");
-        assertThat(scene.group().getStatus().toString()).doesNotContain("may still run");
+        assertThat(scene.group().getStatus().toString()).doesNotContain("may still be running");
         removeWebhook(scene);
         scene.awaitActive(2);
     }

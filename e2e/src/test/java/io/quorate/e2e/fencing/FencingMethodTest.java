@@ -34,7 +34,7 @@ class FencingMethodTest {
         assertThat(ready(scene, "False")).contains("Forbidden", "cannot create resource \"jobs\"", "to allow the"
                 + " request");
         scene.until("the group does not count on it", s -> s.condition("ReadyToFailOver").orElseThrow().getMessage()
-                .contains("its FencingMethod is not Ready"));
+                .contains("Its FencingMethod is not Ready"));
 
         scene.create(FencingSteps.JOB_TEMPLATE);
 
@@ -71,7 +71,7 @@ class FencingMethodTest {
         var pod = scene.pod().getMetadata().getUid();
 
         scene.create(BY_HAND.formatted("other-boot", "none", pod));
-        assertThat(result(scene, "other-boot", "NodeReturned")).contains("another boot than the one asked about");
+        assertThat(result(scene, "other-boot", "NodeReturned")).contains("a different boot than the one to be fenced");
         assertThat(FencingSteps.jobPod(scene)).isEmpty();
 
         scene.create(BY_HAND.formatted("trial", scene.node(1).bootId(), pod));
@@ -79,7 +79,7 @@ class FencingMethodTest {
         scene.kubectl("patch", "pod", FencingSteps.jobPod(scene).orElseThrow(), "--subresource=status", "-p",
                 "{\"status\":{\"phase\":\"Succeeded\"}}");
 
-        assertThat(result(scene, "trial", "Contradicted")).contains("let it succeed only if the node is off");
+        assertThat(result(scene, "trial", "Contradicted")).contains("succeed only if the node is powered off");
         scene.awaitActive(1);
         assertThat(scene.pod().getMetadata().getUid()).isEqualTo(pod);
 

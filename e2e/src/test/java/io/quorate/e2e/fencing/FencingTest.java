@@ -126,7 +126,7 @@ class FencingTest {
 
         var command = "kubectl taint node " + scene.node(1).name() + " node.kubernetes.io/out-of-service-";
         scene.until("the group says what to do", s -> s.condition("Ready").orElseThrow().getMessage()
-                .endsWith("make sure that it was off, then: " + command));
+                .endsWith("Make sure that the machine was powered off, then run `" + command + "`."));
         assertThat(outOfService(scene)).isEqualTo("quorate");
         scene.kubectl(command.split(" ", 2)[1].split(" "));
         scene.until("it could take over", s -> s.group().getStatus().owners().getFirst().reason().equals("Eligible"));
@@ -176,7 +176,8 @@ class FencingTest {
     private static Stream<String> held(Scene scene, Set<String> nodes) {
         return scene.client().resources(NodeFence.class).list().getItems().stream()
                 .filter(f -> nodes.contains(f.getSpec().node()))
-                .filter(f -> Fences.condition(f).orElseThrow().getMessage().startsWith("waits: 2 of the 3 nodes"))
+                .filter(f -> Fences.condition(f).orElseThrow().getMessage()
+                        .startsWith("Fencing is rate limited: at most 2 of the 3 nodes"))
                 .map(f -> f.getSpec().node());
     }
 

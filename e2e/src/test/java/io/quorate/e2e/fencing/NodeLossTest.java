@@ -142,7 +142,7 @@ class NodeLossTest {
         scene.kubectlAs("editor", "delete", "pod", "db-0", "--force", "--grace-period=0", "--wait=false");
 
         scene.until("it is deleted", s -> s.pods().getFirst().getMetadata().getDeletionTimestamp() != null);
-        assertThat(scene.awaitReason("Stalled", "FenceNeeded")).contains("db-0 may still run on "
+        assertThat(scene.awaitReason("Stalled", "FenceNeeded")).contains("db-0 may still be running on "
                 + scene.node(1).name());
         assertThat(scene.pods()).singleElement().satisfies(p -> assertThat(p.getMetadata().getUid()).isEqualTo(first));
         scene.declareOff(1);
@@ -158,7 +158,7 @@ class NodeLossTest {
             other.boot();
 
             scene.until("it is told apart", s -> s.condition("Stalled").orElseThrow().getMessage()
-                    .contains("Another machine has the name " + s.node(1).name()));
+                    .contains("A different machine now has the name " + s.node(1).name()));
             scene.kubectl("delete", "pod", "db-0", "--wait=false");
             scene.until("its kubelet says that the pod has ended", s -> s.pods().getFirst().getStatus().getPhase()
                     .equals("Failed"));
@@ -177,7 +177,7 @@ class NodeLossTest {
         scene.kubectl("patch", "rg", "db", "--type=merge", "-p", "{\"spec\":{\"nodes\":[\"$2\",\"$3\"]}}");
         scene.until("the new list is looked at", s -> s.group().getStatus().owners().size() == 2);
 
-        assertThat(scene.awaitReason("Stalled", "FenceNeeded")).contains("db-0 may still run on "
+        assertThat(scene.awaitReason("Stalled", "FenceNeeded")).contains("db-0 may still be running on "
                 + scene.node(1).name());
         scene.declareOff(1);
         scene.awaitActive(2);
@@ -194,7 +194,7 @@ class NodeLossTest {
         scene.awaitReason("Stalled", "FenceNeeded");
         // Its silence may be noticed before that.
         scene.until("it is said that the node is gone", s -> s.condition("Stalled").orElseThrow().getMessage()
-                .contains(s.node(1).name() + " (no such node)"));
+                .contains(s.node(1).name() + " (no Node object)"));
         assertThat(scene.pods()).singleElement().satisfies(p -> assertThat(p.getMetadata().getUid()).isEqualTo(first));
         scene.node(1).boot();
         scene.until("the group is active again", s -> s.condition("Ready").orElseThrow().getStatus().equals("True"));

@@ -126,9 +126,9 @@ class AtMostOneTest {
         scene.until("a new pod is there", s -> gated(s.pod()));
         var message = scene.awaitReason("Exclusive", "EvidenceMissing");
 
-        assertThat(message).contains("db-0 may still run on " + scene.node(1).name());
+        assertThat(message).contains("db-0 may still be running on " + scene.node(1).name());
         scene.until("the reason says more", s -> s.condition("Stalled").orElseThrow().getMessage()
-                .contains("Its object is gone without proof"));
+                .contains("The Pod object was removed without proof"));
         assertThat(scene.pod()).matches(Scene::gated);
         scene.declareOff(1);
         scene.awaitActive(2);

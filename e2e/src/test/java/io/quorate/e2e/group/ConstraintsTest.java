@@ -18,7 +18,8 @@ class ConstraintsTest {
         scene.create(group("db", "startAfter: [{group: ledger}]"), workload("db"));
         scene.operator();
         assertThat(scene.awaitReason("db", "Active", "WaitsForGroup"))
-                .contains("starts after group " + scene.namespace() + "/ledger, which does not exist; create it");
+                .contains(
+                        "starts after group " + scene.namespace() + "/ledger, which does not exist. Create that group");
 
         scene.create(group("ledger", ""), workload("ledger"));
 
@@ -110,8 +111,10 @@ class ConstraintsTest {
         scene.operator();
         var names = scene.namespace();
 
-        assertThat(scene.awaitReason("db", "Stalled", "Contradiction")).startsWith("waits for itself: " + names
-                + "/db for " + names + "/ledger for " + names + "/db; take one of these out");
+        assertThat(scene.awaitReason("db", "Stalled", "Contradiction")).startsWith(
+                "The group can never start because its constraints form a cycle: " + names
+                        + "/db waits for " + names + "/ledger waits for " + names
+                        + "/db. Remove one of these constraints");
         scene.awaitReason("ledger", "Stalled", "Contradiction");
         assertThat(scene.pods()).allMatch(Scene::gated);
         scene.create(group("ledger", ""));

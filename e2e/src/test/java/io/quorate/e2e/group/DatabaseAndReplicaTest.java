@@ -40,7 +40,8 @@ class DatabaseAndReplicaTest {
         scene.kubectl("taint", "node", "$1", "node.kubernetes.io/out-of-service-");
         scene.node(1).boot();
         scene.until("it waits for the window", s -> s.condition("Active").orElseThrow().getMessage().matches(
-                ".* is ready on .*; Failback to .*: waits for the calendar window, which opens at .*T%02d:00:00Z"
+                (".* is ready on .*\\. Failback to .* is on hold\\. The group waits for the failback window,"
+                        + " which opens at .*T%02d:00:00Z\\.")
                         .formatted(inTwelveHours)));
         scene.awaitActive("db", 3);
 

@@ -108,7 +108,7 @@ class GroupLifeTest {
         scene.operator();
 
         assertThat(scene.awaitReason("Stalled", "Contradiction")).contains("db-0 on " + scene.node(3).name(),
-                "never passed the gate");
+                "never passed the scheduling gate");
         assertThat(scene.pod().getMetadata().getUid()).isEqualTo(uid);
     }
 
@@ -187,7 +187,7 @@ class GroupLifeTest {
                 s -> s.pods().getFirst().getMetadata().getDeletionTimestamp() != null
                         && s.client().namespaces().withName(s.namespace()).get().getStatus().getConditions().stream()
                                 .anyMatch(c -> c.getType().equals("NamespaceDeletionContentFailure")));
-        assertThat(scene.awaitReason("Stalled", "FenceNeeded")).contains("db-0 may still run on "
+        assertThat(scene.awaitReason("Stalled", "FenceNeeded")).contains("db-0 may still be running on "
                 + scene.node(1).name());
         if (ApiVersion.isAtLeast(scene.plane(), 33)) {
             // Pods go first, and all else waits for them: the group itself is not deleted yet.

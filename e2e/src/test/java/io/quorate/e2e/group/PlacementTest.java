@@ -39,8 +39,9 @@ class PlacementTest {
 
         scene.awaitActive(2);
 
-        assertThat(owner(scene, 1).message()).isEqualTo("the node lacks the label disk=ssd, which the pod's"
-                + " nodeSelector requires");
+        assertThat(owner(scene, 1).message())
+                .isEqualTo("The group's pods cannot be scheduled on " + scene.node(1).name()
+                        + " (the node lacks the label disk=ssd, which the pod's nodeSelector requires).");
     }
 
     @Test
@@ -74,7 +75,8 @@ class PlacementTest {
         scene.awaitActive(2);
 
         assertThat(owner(scene, 1).message())
-                .isEqualTo("volume " + scene.node(2).name() + "-disk is not accessible from the node");
+                .isEqualTo("The group's pods cannot be scheduled on " + scene.node(1).name()
+                        + " (volume " + scene.node(2).name() + "-disk is not accessible from the node).");
         scene.kubectl("delete", "pv", "$2-disk", "--wait=false");
     }
 
@@ -143,7 +145,8 @@ class PlacementTest {
 
         scene.awaitActive(2);
 
-        assertThat(owner(scene, 1)).returns("NoRoom", OwnerStatus::reason).returns("asks for 2 cpu, 1 free",
+        assertThat(owner(scene, 1)).returns("NoRoom", OwnerStatus::reason).returns(
+                "Node " + scene.node(1).name() + " has too little cpu: the group requests 2, and the node has 1 free.",
                 OwnerStatus::message);
     }
 
@@ -156,7 +159,8 @@ class PlacementTest {
         scene.create(Scene.as("web", GROUP), Scene.as("web", asking("5")));
 
         scene.until("it is active on the next owner", s -> s.activeNode("web").equals(s.node(2).name()));
-        assertThat(owner(scene, "web", 1).message()).isEqualTo("asks for 5 cpu, 3 free");
+        assertThat(owner(scene, "web", 1).message()).isEqualTo(
+                "Node " + scene.node(1).name() + " has too little cpu: the group requests 5, and the node has 3 free.");
     }
 
     /** Room was allotted to a claim that is still on its way when the group is told to stop. */

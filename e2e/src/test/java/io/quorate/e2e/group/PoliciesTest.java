@@ -92,7 +92,7 @@ class PoliciesTest {
         scene.node(3).crash();
 
         scene.awaitReason("Active", "Suspended");
-        assertThat(scene.condition("Quorate").orElseThrow().getMessage()).contains("3 needed", scene.node(3).name());
+        assertThat(scene.condition("Quorate").orElseThrow().getMessage()).contains("needs 3", scene.node(3).name());
         scene.node(3).boot();
         scene.awaitActive(1);
     }
@@ -136,7 +136,7 @@ class PoliciesTest {
         scene.node(3).crash();
         scene.awaitReason("Active", "Suspended");
         assertThat(scene.condition("Quorate").orElseThrow().getMessage())
-                .contains("2 of 3 owners online: spec.quorum.expression is not satisfied", scene.node(3).name());
+                .contains("2 of 3 owners online (spec.quorum.expression is not satisfied)", scene.node(3).name());
         scene.node(3).boot();
         scene.awaitActive(1);
         assertThat(scene.condition("ReadyToFailOver").orElseThrow().getReason()).isEqualTo("NoMargin");
@@ -203,8 +203,8 @@ class PoliciesTest {
         scene.node(3).crash();
         scene.create(GROUP + "  startup: {policy: AllOwners, settlingTime: 1h}\n", STATEFUL_SET);
         scene.operator();
-        assertThat(scene.awaitReason("Active", "Settling")).contains("waits for all owners until",
-                "missing: " + scene.node(3).name());
+        assertThat(scene.awaitReason("Active", "Settling")).contains("The group waits until",
+                "for all owners to come online. Missing: " + scene.node(3).name());
         assertThat(scene.pod()).matches(Scene::gated);
 
         scene.kubectl("patch", "rg", "db", "--type=merge", "-p", "{\"spec\":{\"startup\":{\"settlingTime\":\"1s\"}}}");
@@ -233,7 +233,8 @@ class PoliciesTest {
         assertThat(scene.group().getStatus().epoch()).isEqualTo(1);
         scene.kubectl("cordon", "$1");
         scene.until("it is said what becomes of the group", s -> s.group().getStatus().owners().getFirst().message()
-                .equals("cordoned: what runs there stays; once drained or deleted, it starts on another owner"));
+                .equals("Node " + s.node(1).name() + " is cordoned. Running pods stay there; once they are drained"
+                        + " or deleted, the group starts on another owner."));
         scene.kubectl("delete", "pod", "db-0", "--wait=false");
         scene.awaitActive(3);
     }
@@ -271,7 +272,9 @@ class PoliciesTest {
         assertThat(scene.group().getStatus().history().getFirst()).returns("Failover", h -> h.action());
         assertThat(scene.record().getData().get("avoided")).contains(scene.node(1).name());
         assertThat(scene.group().getStatus().owners().getFirst()).returns("Avoided", o -> o.reason())
-                .extracting(o -> o.message()).asString().startsWith("2 failures of main since ");
+                .extracting(o -> o.message()).asString()
+                .startsWith("Node " + scene.node(1).name() + " is avoided until ")
+                .contains("(2 failures of main since ");
     }
 
     @Test

@@ -82,8 +82,10 @@ class RecordTest {
         edit(scene, map -> map.setData(backup));
 
         // It says that one runs on the first node, and nothing tells that this one has stopped.
-        assertThat(scene.awaitReason("Stalled", "FenceNeeded")).contains("may still run on " + scene.node(1).name(),
-                "may still run on " + scene.node(2).name(), "gone without proof", "Switch " + scene.node(1).name());
+        assertThat(scene.awaitReason("Stalled", "FenceNeeded")).contains(
+                "may still be running on " + scene.node(1).name(),
+                "may still be running on " + scene.node(2).name(), "removed without proof",
+                "Power off " + scene.node(1).name());
         assertThat(scene.record().getData()).containsEntry("epoch", "2").containsEntry("claim", "null");
         assertThat(scene.pod().getMetadata().getUid()).isEqualTo(uid);
     }

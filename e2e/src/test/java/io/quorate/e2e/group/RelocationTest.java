@@ -51,7 +51,8 @@ class RelocationTest {
 
         ask(scene, "short", "to: $1", 15);
 
-        assertThat(awaitState(scene, "short", "StayEnded").getMessage()).startsWith("stayed until");
+        assertThat(awaitState(scene, "short", "StayEnded").getMessage())
+                .startsWith("The group moved as requested, and the Relocation ended at");
     }
 
     @Test
@@ -77,7 +78,7 @@ class RelocationTest {
 
         ask(scene, "nowhere", "to: nowhere", 3600);
         assertThat(awaitState(scene, "nowhere", "Refused").getMessage())
-                .startsWith("nowhere is no owner of the group; owners: " + scene.node(1).name());
+                .startsWith("Node nowhere is not an owner of the group. The owners are " + scene.node(1).name());
         assertThat(condition(scene, "nowhere", "Accepted").orElseThrow().getStatus()).isEqualTo("False");
 
         ask(scene, "cordoned", "to: $2", 3600);
@@ -85,13 +86,13 @@ class RelocationTest {
 
         ask(scene, "second", "to: $3", 3600);
         assertThat(awaitState(scene, "second", "Refused").getMessage())
-                .isEqualTo("an older request rules: cordoned; delete it, and ask again");
+                .isEqualTo("The older Relocation cordoned is still in effect. Delete it, and create this one again.");
         scene.awaitActive(1);
         assertThat(scene.group().getStatus().epoch()).isEqualTo(1);
 
         scene.kubectl("delete", "relocation", "cordoned");
         ask(scene, "brief", "to: $2", 3);
-        assertThat(awaitState(scene, "brief", "Expired").getMessage()).startsWith("ended at");
+        assertThat(awaitState(scene, "brief", "Expired").getMessage()).startsWith("The Relocation expired at");
         scene.kubectl("uncordon", "$2");
         ask(scene, "again", "to: $2", 3600);
         scene.awaitActive(2);

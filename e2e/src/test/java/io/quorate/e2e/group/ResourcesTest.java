@@ -111,7 +111,8 @@ class ResourcesTest {
                 """, DATABASE);
         scene.operator();
         assertThat(scene.awaitReason("Active", "WaitsForResource"))
-                .isEqualTo("db starts after claim (PersistentVolumeClaim data does not exist; create it)");
+                .isEqualTo("Resource db waits for these resources to be ready:"
+                        + " claim (PersistentVolumeClaim data does not exist; create it).");
         assertThat(message(scene, "claim")).isEqualTo("PersistentVolumeClaim data does not exist; create it");
 
         scene.create(GROUP + """
@@ -136,7 +137,7 @@ class ResourcesTest {
         scene.operator();
 
         assertThat(scene.awaitReason("Active", "NoWorkload")).contains(
-                "db-0 is of resource db, which spec.resources does not name");
+                "db-0 belongs to resource db, which is not listed in spec.resources");
         scene.create(GROUP + "  resources: [{name: db}]\n");
         scene.awaitActive(1);
     }

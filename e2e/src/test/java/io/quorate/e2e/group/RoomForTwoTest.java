@@ -25,8 +25,9 @@ class RoomForTwoTest {
         group(scene, "web", 1000);
 
         assertThat(scene.awaitReason("web", "Active", "NoEligibleOwner")).contains(
-                scene.node(1).name() + " (asks for 5 cpu, 3 free)", scene.node(2).name() + " (asks for 5 cpu, 3 free)",
-                scene.node(3).name() + " (asks for 5 cpu, 1 free)");
+                scene.node(1).name() + " has too little cpu: the group requests 5, and the node has 3 free.",
+                scene.node(2).name() + " has too little cpu: the group requests 5, and the node has 3 free.",
+                scene.node(3).name() + " has too little cpu: the group requests 5, and the node has 1 free.");
 
         scene.free(3);
         scene.awaitActive("web", 3);
@@ -51,7 +52,8 @@ class RoomForTwoTest {
 
         scene.awaitActive("web", 2);
         scene.until("the other one says that the rest is too little", s -> s.condition("Active").orElseThrow()
-                .getMessage().contains(s.node(2).name() + " (asks for 3 cpu, 1 free)"));
+                .getMessage()
+                .contains(s.node(2).name() + " has too little cpu: the group requests 3, and the node has 1 free."));
 
         scene.kubectl("taint", "node", "$1", "node.kubernetes.io/out-of-service-");
         scene.node(1).boot();

@@ -207,7 +207,7 @@ class AgentFaultsTest {
 
         story.node(1).mute();
         assertThat(story.awaitReason("Stalled", "FenceNeeded"))
-                .contains("without votes of the other nodes the group leaves it");
+                .contains("once it has lost their votes, the group fails over automatically");
         story.node(1).startContainerdAnew();
         story.node(1).startKubeletAnew();
         story.hasGoneOn(before);
@@ -300,7 +300,7 @@ class AgentFaultsTest {
 
         story.node(1).fillRun();
         story.until("the group says so", () -> story.kubectl("get", "resourcegroup", "db", "-o", OWNERS)
-                .contains("its agent takes no orders: /run/quorate is full"));
+                .contains("cannot accept assignments (/run/quorate is full"));
 
         story.hasGoneOn(before);
     }
@@ -314,7 +314,7 @@ class AgentFaultsTest {
 
         story.node(1).fillAgentsDisk();
         story.until("the group says so", () -> story.kubectl("get", "resourcegroup", "db", "-o", OWNERS)
-                .contains("its agent takes no orders: /var/lib/quorate is full"));
+                .contains("cannot accept assignments (/var/lib/quorate is full"));
         story.hasGoneOn(before);
         story.node(1).linkDown();
 

@@ -107,7 +107,7 @@ class HealthTest {
                         "active on n1"),
                 new State("starting", group + RUNNING_RECORD + "pods: {db-0: 'on n1, held, epoch 1'}", "InProgress",
                         "Progressing", "db-0 on n1 is not ready"),
-                new State("without a workload", group, "InProgress", "Progressing", "waits for the next pod"),
+                new State("without a workload", group, "InProgress", "Progressing", "to create its next pod"),
                 new State("without quorum", group + "nodes: {n2: silent 40s, n3: silent 40s}", "InProgress",
                         "Progressing", "1 of 3 owners online"),
                 new State("being stopped", stopped + RUNNING_RECORD + "pods: {db-0: 'on n1, held, epoch 1, deleted'}",
@@ -127,7 +127,7 @@ class HealthTest {
                         "Suspended", "spec.run is Paused"),
                 new State("waiting for manual action", group + "nodes: {n1: silent 40s}\n"
                         + RUNNING_RECORD + "pods: {db-0: 'on n1, held, epoch 1, deleted'}", "Failed", "Degraded",
-                        "db-0 may still run on n1"))
+                        "db-0 may still be running on n1"))
                 .map(state -> DynamicTest.dynamicTest(state.name(), () -> {
                     var report = Report.of(Situation.of(Given.of(state.given())));
                     assertThat(healthAfterReport(plane, GROUP, ResourceGroup.class, (reporter, g) -> reporter.tell(report,

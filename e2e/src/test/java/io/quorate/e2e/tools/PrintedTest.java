@@ -32,7 +32,7 @@ class PrintedTest {
         assertThat(columns(scene, "get", "rg", "-o", "wide")).containsExactly("NAME", "ACTIVE", "READY", "QUORUM",
                 "EPOCH", "REASON", "AGE", "HOME", "RUN", "MARGIN", "MESSAGE");
         assertThat(row(scene, "get", "rg", "-o", "wide")).endsWith(scene.node(1).name(), "Always", "1",
-                "active on " + scene.node(1).name() + " under epoch 1");
+                "The group is active on " + scene.node(1).name() + " under epoch 1.");
         assertThat(scene.kubectl("get", "quorate")).contains("resourcegroup.quorate.io/db");
     }
 
@@ -44,15 +44,18 @@ class PrintedTest {
         scene.awaitReason("Stalled", "FenceNeeded");
 
         assertThat(row(scene, "get", "rg")).contains("False", "2/3", "FenceNeeded");
-        assertThat(scene.kubectl("describe", "rg", "db")).contains("FenceNeeded", "db-0 may still run on " + lost,
+        assertThat(scene.kubectl("describe", "rg", "db")).contains("FenceNeeded",
+                "db-0 may still be running on " + lost,
                 "kubectl taint node " + lost, "2 of 3 owners online", "In Doubt:", "Warning");
 
         scene.declareOff(1);
         scene.awaitActive(2);
         scene.until("the events tell that it is ready", s -> told(s).contains("active on " + s.node(2).name()));
-        assertThat(told(scene)).contains("FenceNeeded", "Switch " + lost + " off", " ends, NodeSilent",
-                "db-0 on " + lost + " has stopped (OutOfService)",
-                scene.node(2).name() + " under epoch 2 (NodeSilent)");
+        assertThat(told(scene)).contains("FenceNeeded", "Power off " + lost,
+                "released its claim on " + lost + " because " + lost + " stopped responding (NodeSilent)",
+                "db-0 on " + lost + " is proven stopped (evidence: OutOfService)",
+                "Failing over from " + lost + " to " + scene.node(2).name() + " under epoch 2 because " + lost
+                        + " stopped responding (NodeSilent)");
         assertThat(scene.kubectl("describe", "rg", "db")).contains("Failover", "OutOfService", "Active Node:",
                 "active on " + scene.node(2).name() + " under epoch 2");
     }

@@ -1,0 +1,76 @@
+package io.quorate.core.rules;
+
+import io.quorate.core.record.Claim;
+import io.quorate.core.record.Decision;
+import io.quorate.core.record.ReleaseReason;
+
+/** The event texts for a new or a released claim. Each ends with the reason that the record stores. */
+final class ClaimMessages {
+
+    private ClaimMessages() {}
+
+    static String claimed(Decision decision) {
+        return action(decision) + " under epoch " + decision.epoch() + cause(decision) + " (" + decision.reason()
+                + ").";
+    }
+
+    static String released(Claim claim) {
+        return "The group released its claim on " + claim.node()
+                + claim.left().map(why -> because(why, claim.node())).orElse("") + " (" + claim.reason()
+                + ").";
+    }
+
+    private static String action(Decision decision) {
+        var route = decision.from().equals(decision.to())
+                ? ""
+                : " from " + decision.from() + " to " + decision.to();
+        var restart = "Restarting the group on " + decision.to();
+        return switch (decision.action()) {
+            case Start -> "Starting the group on " + decision.to();
+            case Resume -> "Resuming the group on " + decision.to();
+            case Adopt, Rebuild -> "Claiming " + decision.to() + " without a restart";
+            case Failover -> route.isEmpty() ? restart : "Failing over" + route;
+            case Failback -> "Failing back" + route;
+            case Move -> route.isEmpty() ? restart : "Moving the group" + route;
+        };
+    }
+
+    /** Empty for a reason that another version has stored. */
+    private static String cause(Decision decision) {
+        return switch (decision.reason()) {
+            case "FirstEligibleOwner" -> " because it is the first eligible owner";
+            case "QuorumRestored" -> " because quorum is restored";
+            case "RunAlways" -> " because spec.run is Always again";
+            case "VotersChanged" -> " because the set of voting nodes has changed";
+            default -> decision.left().map(why -> because(why, decision.from())).orElse("");
+        };
+    }
+
+    private static String because(ReleaseReason reason, String node) {
+        var cause = switch (reason) {
+            case QuorumLost -> "quorum was lost";
+            case Stopped -> "spec.run is Stopped";
+            case NodeSilent -> node + " stopped responding";
+            case NodeMissing -> "the Node object " + node + " was deleted";
+            case NotReady -> node + " was not Ready for the whole grace period";
+            case MachineReplaced -> "a different machine took the name " + node;
+            case OutOfService -> node + " was tainted as out of service";
+            case Fenced -> "a fence was requested for " + node;
+            case RunsAlready -> "a pod that never passed the scheduling gate is already running";
+            // The reason in parentheses says it all.
+            case Rebuilt, GroupDeleted -> "";
+            case Unschedulable -> "a pod could not be scheduled on " + node;
+            case ApplicationFailures -> "the application failed too often on " + node;
+            case StartTimeout -> "a pod did not become ready in time on " + node;
+            case InstanceNotReady -> "a pod was not ready for too long on " + node;
+            case OwnerRemoved -> node + " was removed from spec.nodes";
+            case Cordoned -> node + " was cordoned";
+            case Remediation -> "a remediation was about to reboot or power off " + node;
+            case Relocation -> "a Relocation requested a move";
+            case FollowsGroup -> "it must run on the same node as another group";
+            case GroupIsThere -> "it must not share " + node + " with another group";
+            case Failback -> "an owner earlier in spec.nodes became available";
+        };
+        return cause.isEmpty() ? "" : " because " + cause;
+    }
+}
