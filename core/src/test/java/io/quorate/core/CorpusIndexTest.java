@@ -16,14 +16,23 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The tables of the corpus's README: which situation proves what. With {@code -Dcorpus.write=true} they are written. */
+/** Checks the corpus's README and its generated index. {@code -Dcorpus.write=true} regenerates the index. */
 class CorpusIndexTest {
 
     private static final Path CORPUS = Path.of("src/test/resources/corpus");
     private static final Path README = CORPUS.resolve("README.md");
+    private static final Path INDEX = CORPUS.resolve("INDEX.md");
+    private static final String HEADER = """
+            # Index of the corpus
+
+            `CorpusIndexTest` generates this file; do not edit it. [The README](README.md) explains the IDs.
+
+            | ID | Statement or failure mode | Situations | End-to-end tests |
+            |---|---|---|---|
+            """;
     private static final Pattern PROVES = Pattern.compile("(?m)^proves: \\[(.*)]$");
-    private static final Pattern ROW = Pattern
-            .compile("(?m)^\\| ([PIABC]\\d+) \\| ([^|]*) \\| ?([^|]*) \\| ?([^|]*)\\|(?: ?([^|]*)\\|)?$");
+    /** A row of the README: ID, statement, other tests. */
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| ([PIABC]\\d+) \\| ([^|]*) \\|([^|]*)\\|$");
     private static final Path END_TO_END = Path.of("../e2e/src/test/java/io/quorate/e2e");
     private static final Pattern PLAYED = Pattern.compile("void (([abc]\\d+)_\\w+)\\(");
     private static final Pattern TEST = Pattern.compile("`(\\w+Test)`");
@@ -34,21 +43,24 @@ class CorpusIndexTest {
         var played = played();
         var found = Files.readString(README);
 
-        var expected = ROW.matcher(found).replaceAll(row -> "| %s | %s | %s | %s|%s".formatted(row.group(1),
-                row.group(2), all(proven, row.group(1)), row.group(4),
-                row.group(5) == null ? "" : " " + all(played, row.group(1)) + " |"));
+        var expected = HEADER + ROW.matcher(found).results()
+                .map(row -> "| %s | %s | %s | %s |".formatted(row.group(1), row.group(2), all(proven, row.group(1)),
+                        all(played, row.group(1))) + "\n")
+                .collect(Collectors.joining());
 
         if (Boolean.getBoolean("corpus.write")) {
-            Files.writeString(README, expected);
+            Files.writeString(INDEX, expected);
         }
-        assertThat(Files.readString(README)).isEqualTo(expected);
+        assertThat(Files.readString(INDEX)).isEqualTo(expected);
         assertThat(rows(found)).as("what has no row of its own").containsAll(proven.keySet());
     }
 
     @Test
     void what_no_situation_proves_is_proven_by_a_test_or_said_not_to_be() throws IOException {
+        var proven = proven();
         assertThat(ROW.matcher(Files.readString(README)).results()
-                .filter(row -> row.group(3).isBlank() && row.group(4).isBlank()).map(row -> row.group(1))).isEmpty();
+                .filter(row -> !proven.containsKey(row.group(1)) && row.group(3).isBlank()).map(row -> row.group(1)))
+                .isEmpty();
     }
 
     @Test
@@ -64,9 +76,9 @@ class CorpusIndexTest {
     @Test
     void every_way_in_which_it_breaks_is_played_where_it_can_happen() throws IOException {
         var played = played();
-        assertThat(ROW.matcher(Files.readString(README)).results().filter(row -> row.group(5) != null)
-                .filter(row -> !played.containsKey(row.group(1)) && !row.group(4).contains("`docs/")
-                        && !row.group(4).contains("`ModelTest`"))
+        assertThat(ROW.matcher(Files.readString(README)).results().filter(row -> row.group(1).matches("[ABC]\\d+"))
+                .filter(row -> !played.containsKey(row.group(1)) && !row.group(3).contains("`docs/")
+                        && !row.group(3).contains("`ModelTest`"))
                 .map(row -> row.group(1))).isEmpty();
     }
 
