@@ -38,8 +38,7 @@ final class Probes implements AutoCloseable {
         probe("/readyz", () -> !operators.ready() ? DEAF : trusted.getAsBoolean() ? "" : UNTRUSTED);
         probe("/leaderz", () -> operators.leads()
                 ? ""
-                : "standby: another replica is the leader, or no leader has"
-                        + " been elected yet");
+                : "standby: another replica is the leader, or no leader has been elected yet");
         server.createContext("/metrics", exchange -> {
             exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
             answer(exchange, HttpURLConnection.HTTP_OK, metrics.get());

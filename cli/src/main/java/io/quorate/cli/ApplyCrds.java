@@ -58,8 +58,7 @@ final class ApplyCrds implements Callable<Integer> {
         var missing = Schema.of(bundled).missingFrom(Schema.of(installed));
         if (!extra.isEmpty() && !missing.isEmpty()) {
             throw new IllegalStateException("The CRD " + name + " in the cluster is neither older nor newer than this"
-                    + " version: it has "
-                    + summarize(extra) + ", and lacks " + summarize(missing)
+                    + " version: it has " + summarize(extra) + ", and lacks " + summarize(missing)
                     + ". Nothing was changed. Replacing it would drop the values of the fields that this version"
                     + " lacks; if that is acceptable, run kubectl apply --server-side"
                     + " --force-conflicts -f charts/quorate/crds, and try again");

@@ -60,8 +60,7 @@ public final class CommandLine {
         return switch (e) {
             case KubernetesClientException refused when refused.getStatus() != null -> refused.getStatus().getMessage();
             case KubernetesClientException unanswered when unanswered.getCause() != null ->
-                "Cannot reach the API server (" + root(unanswered)
-                        + "); check its address with kubectl cluster-info";
+                "Cannot reach the API server (" + root(unanswered) + "); check its address with kubectl cluster-info";
             default -> e.getMessage();
         };
     }

@@ -70,8 +70,7 @@ final class ConfirmStopped implements Callable<Integer> {
         var accepting = all.stream().filter(Doubt::accepts).toList();
         if (accepting.isEmpty() && !all.isEmpty()) {
             return refuse("A manual confirmation is not accepted for " + words(all) + ": spec.fencing.evidence does"
-                    + " not list "
-                    + Evidence.Kind.Attested);
+                    + " not list " + Evidence.Kind.Attested);
         }
         var boots = new TreeMap<String, List<Doubt>>(accepting.stream()
                 .collect(Collectors.groupingBy(d -> Optional.ofNullable(d.instance().bootID()).orElse(""))));
@@ -84,8 +83,7 @@ final class ConfirmStopped implements Callable<Integer> {
                     .collect(Collectors.joining("\n"));
             return refuse((bootId == null
                     ? "Use --boot-id to specify which boot of " + node + " has ended."
-                    : "--boot-id " + bootId
-                            + " is not a boot of " + node + " with an instance in doubt.")
+                    : "--boot-id " + bootId + " is not a boot of " + node + " with an instance in doubt.")
                     + " These instances are in doubt:\n" + known);
         }
         var doubtful = boots.get(bootId);

@@ -11,33 +11,33 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What released versions told of {@code kubectl quorate}: each file has the help of one command, or of all. */
+/** Checks that every released command and option still exists. Each sample is the help text of one command, or of the top level. */
 class ReleasedCommandsTest {
 
     private static final Pattern OPTION = Pattern.compile("(?m)^ +(?:-\\w, )?(--[\\w-]+)(=\\S+)?");
     private static final Pattern PARAMETER = Pattern.compile("(?m)^ {6}([A-Z]+) ");
     private static final Pattern COMMAND = Pattern.compile("(?m)^  ([a-z][\\w-]+)  ");
-    private static final String ALL = "quorate";
+    private static final String TOP_LEVEL = "quorate";
 
     static List<Path> help() { return ReleasedSamples.files("help/*.txt"); }
 
     @ParameterizedTest
     @MethodSource("help")
-    void each_command_is_there_with_its_options(Path file) throws IOException {
-        var told = Files.readString(file);
+    void each_released_command_still_exists_with_its_options(Path file) throws IOException {
+        var helpText = Files.readString(file);
         var name = file.getFileName().toString().replace(".txt", "");
-        var all = CommandLine.commands();
-        var command = name.equals(ALL) ? all : all.getSubcommands().get(name);
+        var root = CommandLine.commands();
+        var command = name.equals(TOP_LEVEL) ? root : root.getSubcommands().get(name);
 
         assertThat(command).as(name).isNotNull();
-        assertThat(OPTION.matcher(told).results().toList()).isNotEmpty().allSatisfy(option -> assertThat(
+        assertThat(OPTION.matcher(helpText).results().toList()).isNotEmpty().allSatisfy(option -> assertThat(
                 command.getCommandSpec().findOption(option.group(1))).as(option.group(1)).isNotNull()
                 .returns(option.group(2) == null ? 0 : 1, o -> o.arity().max()));
         assertThat(command.getCommandSpec().positionalParameters()).extracting(p -> p.paramLabel())
-                .containsExactlyElementsOf(PARAMETER.matcher(told).results().map(p -> p.group(1)).toList());
-        if (name.equals(ALL)) {
-            assertThat(COMMAND.matcher(told).results().map(c -> c.group(1)).toList()).isNotEmpty()
-                    .allSatisfy(c -> assertThat(all.getSubcommands()).containsKey(c));
+                .containsExactlyElementsOf(PARAMETER.matcher(helpText).results().map(p -> p.group(1)).toList());
+        if (name.equals(TOP_LEVEL)) {
+            assertThat(COMMAND.matcher(helpText).results().map(c -> c.group(1)).toList()).isNotEmpty()
+                    .allSatisfy(c -> assertThat(root.getSubcommands()).containsKey(c));
         }
     }
 }

@@ -9,14 +9,14 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code apply-crds} takes the CRDs of released versions for older ones. */
+/** Checks that {@code apply-crds} recognises the CRDs of released versions as older, so that it upgrades them. */
 class ReleasedCrdsTest {
 
     static List<Path> released() { return ReleasedSamples.files("crds/*.yaml"); }
 
     @ParameterizedTest
     @MethodSource("released")
-    void this_versions_crd_knows_all_that_it_knew(Path file) {
+    void the_current_crd_has_every_field_and_value_of_the_released_one(Path file) {
         var before = schema(file);
         var now = schema(Path.of("../crds").resolve(file.getFileName()));
 

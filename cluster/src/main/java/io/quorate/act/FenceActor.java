@@ -69,8 +69,7 @@ public final class FenceActor {
             case RemediationTemplate -> remediations.answer(fence, method.get(), attempt, node);
             case Person -> new Answer(Answer.Kind.WAITING, "make sure that " + fence.getSpec().node()
                     + " is powered off, then run: kubectl quorate confirm-stopped " + fence.getSpec().node()
-                    + " --boot-id "
-                    + fence.getSpec().bootId());
+                    + " --boot-id " + fence.getSpec().bootId());
         });
     }
 

@@ -134,6 +134,7 @@ class NodeRecordsTest {
                 .addToLabels("quorate.io/record", "node").endMetadata().withData(data).build()).create();
         assertThatThrownBy(() -> records.read("w1")).isInstanceOf(UnreadableRecord.class)
                 .hasMessageStartingWith("record ConfigMap quorate-system/node-w1 is"
-                        + " invalid: ").hasMessageContainingAll(told);
+                        + " invalid: ")
+                .hasMessageContainingAll(told);
     }
 }

@@ -53,8 +53,7 @@ final class Barriers {
                         + c.getMetadata().getName()
                         + " is assigned to node " + n + " and has no volume yet; if " + n + " does not come back,"
                         + " remove the assignment: kubectl -n " + c.getMetadata().getNamespace() + " annotate pvc "
-                        + c.getMetadata().getName()
-                        + " " + SELECTED_NODE + "-"))
+                        + c.getMetadata().getName() + " " + SELECTED_NODE + "-"))
                 .distinct().sorted();
     }
 

@@ -163,8 +163,7 @@ public final class WorkloadReading {
             if (!maker.equals(own)) {
                 aside.put(pod.getMetadata().getUid(), maker.words() + " is not the group's workload, which is "
                         + own.words() + "; remove the label " + Names.GROUP_LABEL + " from the pod template of "
-                        + maker.words()
-                        + parts(resource));
+                        + maker.words() + parts(resource));
             } else {
                 found.kept().filter(k -> !k.equals(pod.getMetadata().getName())).ifPresent(
                         k -> aside.put(pod.getMetadata().getUid(),
@@ -231,8 +230,7 @@ public final class WorkloadReading {
                 .or(() -> surges(deployment.getSpec().getStrategy())
                         ? Optional.of(controller.words() + ": spec.strategy starts the new pod while the old one is"
                                 + " still running; set it to Recreate: kubectl -n "
-                                + deployment.getMetadata().getNamespace()
-                                + " patch deployment " + controller.name()
+                                + deployment.getMetadata().getNamespace() + " patch deployment " + controller.name()
                                 + " -p '{\"spec\":{\"strategy\":{\"type\":\"Recreate\",\"rollingUpdate\":null}}}'")
                         : unlabelled(controller, deployment.getSpec().getTemplate(), group))
                 .or(() -> HeldRollout.problem(deployment, sets));

@@ -77,8 +77,7 @@ public final class Unreadable extends DelegatingDeserializer {
         try (var parser = text.asParserOnFirstToken()) {
             var object = (ObjectNode) context.readTree(parser);
             var namespace = object.at("/metadata/namespace").asText();
-            LOG.warn("Ignoring {} {}, which"
-                    + " cannot be decoded: {}", object.path("kind").asText(),
+            LOG.warn("Ignoring {} {}, which cannot be decoded: {}", object.path("kind").asText(),
                     (namespace.isEmpty() ? "" : namespace + "/") + object.at("/metadata/name").asText(), why);
             object.remove("spec");
             object.withObjectProperty("metadata").withObjectProperty("annotations").put(WHY, why);

@@ -21,7 +21,8 @@ class CalendarWindowTest {
     private static final CalendarWindow NIGHTLY = berlin("30 2 * * *", "2h");
 
     /** Seeds of generated schedules. */
-    private static final List<Integer> SEEDS = IntStream.range(0, Boolean.getBoolean("quorate.full") ? 40 : 5).boxed().toList();
+    private static final List<Integer> SEEDS = IntStream.range(0, Boolean.getBoolean("quorate.full") ? 40 : 5).boxed()
+            .toList();
 
     private static CalendarWindow berlin(String schedule, String duration) {
         return CalendarWindow.of(schedule, "Europe/Berlin", duration);

@@ -71,7 +71,8 @@ class WholeClusterTest {
         scene.operator();
 
         scene.awaitActive(1);
-        scene.until("the group reports the unknown value", s -> stalledMessage("odd").contains("spec.run (Sometimes) is not known"));
+        scene.until("the group reports the unknown value",
+                s -> stalledMessage("odd").contains("spec.run (Sometimes) is not known"));
 
         scene.kubectl("patch", "rg", "db", "--type=merge", "-p", "{\"spec\":{\"run\":\"Sometimes\"}}");
         scene.until("the running group reports the unknown value", s -> stalledMessage("db").contains("its running"

@@ -29,7 +29,8 @@ class FencingMethodTest {
 
     @Test
     void a_method_says_what_it_lacks_and_the_group_does_not_count_on_it(Scene scene) {
-        scene.create(JOB, FencingSteps.JOB_TEMPLATE.replace("[jobs], verbs: [get, create, delete]", "[jobs], verbs: [get]"));
+        scene.create(JOB,
+                FencingSteps.JOB_TEMPLATE.replace("[jobs], verbs: [get, create, delete]", "[jobs], verbs: [get]"));
         scene.active(STATEFUL_SET);
         assertThat(ready(scene, "False")).contains("Forbidden", "cannot create resource \"jobs\"", "to allow the"
                 + " request");
@@ -93,7 +94,8 @@ class FencingMethodTest {
 
     @Test
     void nothing_is_deleted_for_a_method_that_cannot_be_used_and_it_is_used_once_it_can(Scene scene) {
-        scene.create(JOB, FencingSteps.JOB_TEMPLATE.replace("[jobs], verbs: [get, create, delete]", "[jobs], verbs: [get]"));
+        scene.create(JOB,
+                FencingSteps.JOB_TEMPLATE.replace("[jobs], verbs: [get, create, delete]", "[jobs], verbs: [get]"));
         scene.active(STATEFUL_SET);
         ready(scene, "False");
         var pod = scene.pod().getMetadata().getUid();

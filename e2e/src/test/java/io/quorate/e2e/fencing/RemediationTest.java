@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 @OnCluster
 class RemediationTest {
 
-
     @Test
     void when_its_job_fails_another_operators_remediation_is_asked_for_and_taken_back_when_the_node_is_back(
             Scene scene) {
@@ -29,7 +28,8 @@ class RemediationTest {
         RemediationSteps.awaitRemediation(scene);
         scene.until("it says that nobody looks after it",
                 s -> FencingSteps.fence(s).flatMap(Fences::condition).orElseThrow()
-                        .getMessage().contains("has no conditions yet; check that its remediation operator is running"));
+                        .getMessage()
+                        .contains("has no conditions yet; check that its remediation operator is running"));
         RemediationSteps.succeed(scene);
         scene.awaitActive(2);
 
@@ -49,7 +49,8 @@ class RemediationTest {
 
         scene.node(1).crash();
         RemediationSteps.awaitRemediation(scene);
-        RemediationSteps.setConditions(scene, "{\"type\":\"Processing\",\"status\":\"True\"},{\"type\":\"Succeeded\",\"status\":\"Unknown\"}");
+        RemediationSteps.setConditions(scene,
+                "{\"type\":\"Processing\",\"status\":\"True\"},{\"type\":\"Succeeded\",\"status\":\"Unknown\"}");
         scene.until("it is under way", s -> FencingSteps.fence(s).flatMap(Fences::condition).orElseThrow().getMessage()
                 .endsWith("Remedy " + s.namespace() + "/" + s.node(1).name()));
         scene.declareOff(1);

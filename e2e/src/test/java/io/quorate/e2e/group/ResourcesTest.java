@@ -180,7 +180,8 @@ class ResourcesTest {
     /** It is deleted as soon as it has ended, well or not. */
     @Test
     void what_comes_after_a_job_starts_only_if_that_had_succeeded_before_it_went(Scene scene) {
-        var job = of("schema", SampleWorkloads.JOB).replace("podReplacementPolicy: Failed", "ttlSecondsAfterFinished: 0");
+        var job = of("schema", SampleWorkloads.JOB).replace("podReplacementPolicy: Failed",
+                "ttlSecondsAfterFinished: 0");
         scene.create(GROUP + "  resources: [{name: schema}, {name: db, after: [schema]}]\n",
                 job.replace("labels: {", "labels: {kwok.quorate.io/never-ready: 'true', "));
         scene.operator();

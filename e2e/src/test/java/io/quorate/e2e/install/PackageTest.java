@@ -34,7 +34,8 @@ class PackageTest {
 
     @BeforeAll
     static void requirePackages() {
-        assumeTrue(Files.exists(archive("tar.gz")), "The packages have not been built: run mvn -DskipTests -pl dist -am package");
+        assumeTrue(Files.exists(archive("tar.gz")),
+                "The packages have not been built: run mvn -DskipTests -pl dist -am package");
     }
 
     @Test

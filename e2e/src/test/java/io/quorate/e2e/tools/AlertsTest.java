@@ -46,7 +46,8 @@ class AlertsTest {
     }
 
     @Test
-    void rules_and_dashboard_use_only_metrics_and_labels_that_the_operator_exposes(@TempDir Path dir) throws IOException {
+    void rules_and_dashboard_use_only_metrics_and_labels_that_the_operator_exposes(@TempDir Path dir)
+            throws IOException {
         try (var prometheus = Prometheus.start(dir, RULES, Ports.choose().api())) {
             assertThat(Stream.concat(expressions(RULES), expressions(CHART.resolve("dashboard.json"))).toList())
                     .hasSizeGreaterThan(20)

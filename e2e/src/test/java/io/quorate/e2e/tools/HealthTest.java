@@ -78,7 +78,8 @@ class HealthTest {
     private record State(String name, String given, String kstatus, String argo, String message) {}
 
     @Test
-    void helm_wait_returns_when_a_group_is_active_and_when_it_is_stopped(Scene scene, @TempDir Path chart) throws IOException {
+    void helm_wait_returns_when_a_group_is_active_and_when_it_is_stopped(Scene scene, @TempDir Path chart)
+            throws IOException {
         Files.writeString(chart.resolve("Chart.yaml"), "{apiVersion: v2, name: db, version: 1.0.0}");
         Files.copy(Path.of(scene.file(Scene.GROUP + "  run: {{ .Values.run }}\n---\n"
                 + Scene.DEPLOYMENT.replace("  strategy", "  replicas: {{ .Values.replicas }}\n  strategy"))),
@@ -103,7 +104,8 @@ class HealthTest {
         var group = "group: {nodes: [n1, n2, n3]}\n";
         var stopped = "group: {nodes: [n1, n2, n3], run: Stopped}\n";
         return Stream.concat(Stream.of(unreconciled(plane, GROUP, ResourceGroup.class, "Progressing")), Stream.of(
-                new State("active", group + RUNNING_RECORD + "pods: {db-0: 'on n1, held, epoch 1, ready'}", "Current", "Healthy",
+                new State("active", group + RUNNING_RECORD + "pods: {db-0: 'on n1, held, epoch 1, ready'}", "Current",
+                        "Healthy",
                         "active on n1"),
                 new State("starting", group + RUNNING_RECORD + "pods: {db-0: 'on n1, held, epoch 1'}", "InProgress",
                         "Progressing", "db-0 on n1 is not ready"),
@@ -123,14 +125,16 @@ class HealthTest {
                         """, "Current", "Healthy", "active on n1"),
                 new State("scaled to zero", group + "workload: 'idle: Deployment db: spec.replicas is 0'",
                         "Current", "Healthy", "spec.replicas is 0"),
-                new State("paused without a running instance", "group: {nodes: [n1, n2, n3], run: Paused}", "InProgress",
+                new State("paused without a running instance", "group: {nodes: [n1, n2, n3], run: Paused}",
+                        "InProgress",
                         "Suspended", "spec.run is Paused"),
                 new State("waiting for manual action", group + "nodes: {n1: silent 40s}\n"
                         + RUNNING_RECORD + "pods: {db-0: 'on n1, held, epoch 1, deleted'}", "Failed", "Degraded",
                         "db-0 may still be running on n1"))
                 .map(state -> DynamicTest.dynamicTest(state.name(), () -> {
                     var report = Report.of(Situation.of(Given.of(state.given())));
-                    assertThat(healthAfterReport(plane, GROUP, ResourceGroup.class, (reporter, g) -> reporter.tell(report,
+                    assertThat(healthAfterReport(plane, GROUP, ResourceGroup.class, (reporter, g) -> reporter.tell(
+                            report,
                             new Observation(g, Given.of(state.given()), Optional.empty(), Optional.empty(), Map.of(),
                                     List.of()))))
                             .returns(state.kstatus(), Health::kstatus).returns(state.argo(), Health::argo)
@@ -141,7 +145,8 @@ class HealthTest {
     @TestFactory
     Stream<DynamicTest> unreadable_group_health(ControlPlane plane) {
         return Stream.of(DynamicTest.dynamicTest("by this version", () -> assertThat(
-                healthAfterReport(plane, GROUP, ResourceGroup.class, (reporter, g) -> reporter.unreadable(g, "spec.run: Later")))
+                healthAfterReport(plane, GROUP, ResourceGroup.class,
+                        (reporter, g) -> reporter.unreadable(g, "spec.run: Later")))
                 .returns("Failed", Health::kstatus).returns("Degraded", Health::argo)));
     }
 
