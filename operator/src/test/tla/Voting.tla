@@ -1,35 +1,38 @@
 -------------------------------- MODULE Voting --------------------------------
-(***************************************************************************)
-(* At most one node runs a group, by votes that run out.                   *)
-(*                                                                         *)
-(* A voter keeps on disk the last thing that it gave its word for [PersistedVote].  *)
-(* It repeats that at any time, also right after a start. It gives its word*)
-(* for anything higher only when its last grant has run out, or its holder *)
-(* has said that it is over. A seal is the word that nobody runs the group *)
-(* under an epoch, by the same rule.                                       *)
-(*                                                                         *)
-(* The operator appears only as Tell: any node may be told at any time to  *)
-(* run the group under any epoch. So what holds here holds with two        *)
-(* operators that see old records, without compare-and-set, and after etcd *)
-(* was restored.                                                           *)
-(*                                                                         *)
-(* Time goes by in ticks, for all alike: Hold stands for [LeaseTiming.hold] with *)
-(* what clocks may differ, and the time to stop. Messages are late or lost.*)
-(* A request that was late is one with less time left when the voter gets  *)
-(* it; a grant ages under way. Of two grants from one voter to one node    *)
-(* only the newer is kept: the older gives no more.                        *)
-(*                                                                         *)
-(* Broken names rules that are left out: the mutants.                      *)
-(***************************************************************************)
+(*****************************************************************************)
+(* The quorum lease of the package io.quorate.core.voting: at most one node  *)
+(* runs a group, because a node needs unexpired votes from a majority. Names *)
+(* in brackets refer to the Java code, and SpecTest checks them.             *)
+(*                                                                           *)
+(* A voter persists its latest vote [PersistedVote]. It renews that vote at  *)
+(* any time, even right after a restart. It votes for another node, under a  *)
+(* higher epoch, only after its lock has expired or the holder has released  *)
+(* the vote. A seal is a vote for no node, and follows the same rule.        *)
+(*                                                                           *)
+(* The operator appears only as the action Tell: any node may be assigned    *)
+(* any epoch at any time. The invariants therefore also hold with two        *)
+(* operators that read stale records, without compare-and-set, and after     *)
+(* etcd was restored from a backup.                                          *)
+(*                                                                           *)
+(* Time passes in ticks that are the same for all nodes. Hold stands for     *)
+(* [LeaseTiming.hold] plus the clock drift and the time to freeze the        *)
+(* cgroups. Messages may be delayed or lost. A delayed request yields a      *)
+(* grant with fewer ticks left, and a grant also ages in flight. Of two      *)
+(* grants from one voter to one node, only the newer is kept, because the    *)
+(* older adds nothing.                                                       *)
+(*                                                                           *)
+(* Broken is the set of safety rules that are switched off. VotingModelTest  *)
+(* uses it to show that each rule is needed.                                 *)
+(*****************************************************************************)
 EXTENDS Naturals, FiniteSets, TLC
 
 CONSTANTS
-    Nodes,      \* each may run the group, and votes
-    Nobody,     \* model value
-    Hold,       \* ticks for which a grant counts for the holder, from when it asked
-    Lock,       \* ticks for which the voter keeps it, from when it was asked
+    Nodes,      \* each node votes and may run the group
+    Nobody,     \* a model value: the holder of a sealed or unused vote
+    Hold,       \* ticks for which the holder counts a grant, from sending the request
+    Lock,       \* ticks for which the voter is locked, from receiving the request
     MaxEpoch,
-    MaxStarts,  \* starts of agents
+    MaxStarts,  \* the maximum number of agent restarts
     Broken
 
 On(rule) == rule \notin Broken
@@ -39,14 +42,14 @@ Majority(list) == Cardinality(list) \div 2 + 1
 Seals(list) == Cardinality(list) - Majority(list) + (IF On("any seals meet any grants") THEN 1 ELSE 0)
 
 VARIABLES
-    told,   \* epoch under which a node was told to run the group, 0 for none: on its disk
-    over,   \* nodes that will never run it under that epoch again: on their disk
-    word,   \* what a voter gave its word for last: on its disk
-    lock,   \* ticks until a voter's last grant has run out
-    way,    \* ticks that are left of a grant under way from a voter to a node, 0 for none
-    vote,   \* ticks for which a voter's grant still counts for a node
-    sealed, \* who has answered that epoch 1 is sealed
-    starts
+    told,   \* the epoch assigned to each node, 0 for none; persisted [LeaseHolder.config]
+    over,   \* the nodes that have released their epoch; persisted [LeaseHolder.released]
+    word,   \* each voter's latest vote or seal; persisted [Voter.vote]
+    lock,   \* ticks until each voter's lock expires [Voter.lockedUntil]
+    way,    \* way[n][v]: ticks left of a grant in flight from voter v to node n, 0 for none
+    vote,   \* vote[n][v]: ticks for which node n still counts the grant of voter v [LeaseHolder.grants]
+    sealed, \* the voters that have sealed epoch 1
+    starts  \* the number of agent restarts so far
 
 vars == <<told, over, word, lock, way, vote, sealed, starts>>
 
@@ -65,7 +68,7 @@ Init ==
     /\ sealed = {}
     /\ starts = 0
 
-(* [LeaseHolder.expiresAt]: its processes are not frozen. *)
+(* [LeaseHolder.expiresAt]: a node runs the group, with its cgroups not frozen, while a majority of votes counts. *)
 Votes(n) == {v \in Nodes : vote[n][v] > 0}
 Runs(n) == Cardinality(Votes(n)) >= Majority(Nodes)
 
@@ -79,7 +82,8 @@ Higher(v, n) ==
     /\ word[v].epoch < told[n]
     /\ On("nothing new while a grant lasts") => lock[v] = 0 \/ word[v].who = n
 
-(* [Voter.respond]. The holder asks each second; so does one that was frozen, and goes on as soon as it has votes enough. *)
+(* [Voter.respond]: voter v grants a request of node n, either as a renewal (Again) or for a higher epoch (Higher). A
+   holder keeps requesting votes after it has self-fenced, and resumes as soon as it has a majority. *)
 Grant(v, n) ==
     /\ told[n] > 0 /\ n \notin over
     /\ Again(v, n) \/ Higher(v, n)
@@ -90,14 +94,14 @@ Grant(v, n) ==
         ELSE way' = [way EXCEPT ![n][v] = Max(@, left)] /\ UNCHANGED vote
     /\ UNCHANGED <<told, over, sealed, starts>>
 
-(* [Voter.release]: its holder runs the group no more under the epoch of its word. *)
+(* [Voter.release]: the voter unlocks because its holder no longer runs the group under the epoch of the vote. *)
 Release(v) ==
     /\ lock[v] > 0 /\ word[v].who # Nobody
     /\ word[v].who \in over \/ word[v].epoch < told[word[v].who]
     /\ lock' = [lock EXCEPT ![v] = 0]
     /\ UNCHANGED <<told, over, word, way, vote, sealed, starts>>
 
-(* [Voter.seal] *)
+(* [Voter.seal]: a voter that is not locked seals epoch 1. *)
 Seal(v) ==
     /\ v \notin sealed
     /\ On("a seal waits for the last grant") => lock[v] = 0
@@ -105,7 +109,8 @@ Seal(v) ==
     /\ sealed' = sealed \cup {v}
     /\ UNCHANGED <<told, over, lock, way, vote, starts>>
 
-(* [Voter.restore]. What was granted before is forgotten: it may have been just now. *)
+(* [Voter.restore]: an agent restarts. It does not know when it last granted its vote, so it stays locked for a full
+   Lock. *)
 Start(v) ==
     /\ starts < MaxStarts
     /\ starts' = starts + 1
@@ -118,21 +123,21 @@ Start(v) ==
 
 Uncounted(n) == vote' = [vote EXCEPT ![n] = Nothing] /\ way' = [way EXCEPT ![n] = Nothing]
 
-(* [LeaseHolder.withConfig] *)
+(* [LeaseHolder.withConfig]: an operator assigns node n a higher epoch, and n discards its votes. *)
 Tell(n, e) ==
     /\ told[n] < e
     /\ told' = [told EXCEPT ![n] = e] /\ over' = over \ {n}
     /\ Uncounted(n)
     /\ UNCHANGED <<word, lock, sealed, starts>>
 
-(* Its pod has ended for good. *)
+(* [LeaseHolder.release]: the node's pods have terminated, and it gives up its epoch. *)
 End(n) ==
     /\ told[n] > 0 /\ n \notin over
     /\ over' = over \cup {n}
     /\ Uncounted(n)
     /\ UNCHANGED <<told, word, lock, sealed, starts>>
 
-(* [LeaseHolder.recordResponse] *)
+(* [LeaseHolder.recordResponse]: node n receives a grant from voter v. *)
 Hear(n, v) ==
     /\ way[n][v] > 0
     /\ vote' = [vote EXCEPT ![n][v] = Max(@, IF On("a grant counts from the request") THEN way[n][v] ELSE Hold)]
@@ -158,10 +163,10 @@ Symmetry == Permutations(Nodes)
 -----------------------------------------------------------------------------
 AtMostOne == \A m, n \in Nodes : Runs(m) /\ Runs(n) => m = n
 
-(* What was told to run under a sealed epoch does not run, and never will. *)
+(* Once enough voters have sealed epoch 1, no node runs the group under it. *)
 Sealed == Cardinality(sealed) >= Seals(Nodes)
 SealedMeansStopped == \A n \in Nodes : Sealed /\ Runs(n) => told[n] > 1
 
-(* Must be violated: after a seal another one runs. *)
+(* TLC must find a violation of this property, which shows that another node can take over after a seal. *)
 NeverFollowed == ~(Sealed /\ \E m, n \in Nodes : told[m] = 1 /\ Runs(n) /\ word[m].who = Nobody)
 =============================================================================

@@ -13,19 +13,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** By whose votes the group of a situation runs, and what the agents of its nodes say of that. */
+/** Parses the voting record and the agents' observations in a corpus case. */
 final class GivenVotes {
 
     private GivenVotes() {}
 
-    /** By the votes of all owners, each with the number in its name. */
+    /** Returns a config in which all owners vote. Each member's number is taken from its node name. */
     static VotingConfig config(long epoch, List<String> owners) {
         return new VotingConfig(epoch,
                 owners.stream().map(n -> new Member(n, Long.parseLong(n.replaceAll("\\D", "")))).toList(),
                 LeaseTiming.of(Duration.ofSeconds(8)));
     }
 
-    /** {@code [db-0]}: these are halted without votes. {@code withdrawn}: votes do not count. */
+    /** Parses {@code record.votes}: either a list of guarded pods, such as {@code [db-0]}, or {@code withdrawn}. */
     static VotingRecord votingRecord(JsonNode votes, long epoch, List<String> owners) {
         return votes.isTextual()
                 ? VotingRecord.withdrawn(epoch)
@@ -33,34 +33,48 @@ final class GivenVotes {
     }
 
     /**
-     * {@code halts db-0}, {@code loose db-0}, {@code withdrawn PEERS_UNREACHABLE}, {@code outdated}, {@code apart n202}, {@code absent n208}, {@code troubled n208}, {@code there}, {@code awaited}, {@code epoch 7}, {@code voteless 45s}; {@code free}, {@code asked}, {@code sealed}: the licence of the
-     * record's epoch.
+     * Parses the list {@code agents}. Each entry sets one component of {@link AgentObservations}:
+     * <ul>
+     * <li>{@code epoch 7}: {@code newerEpoch}
+     * <li>{@code halts db-0}: {@code guarded}
+     * <li>{@code loose db-0}: {@code unguardedPods}
+     * <li>{@code withdrawn PEERS_UNREACHABLE}: {@code withdrawal}
+     * <li>{@code outdated}: {@code votersOutdated}
+     * <li>{@code apart n202}: {@code isolatedNodes}
+     * <li>{@code absent n208}, or {@code troubled n208} for an agent that reports an error: {@code unavailableAgents}
+     * <li>{@code there}: {@code allAgentsAvailable}
+     * <li>{@code awaited}: {@code podHasAgentVolume}
+     * <li>{@code free}: {@code sealableConfig}, for the record's epoch
+     * <li>{@code voteless 45s}: {@code votesFreeFor}
+     * <li>{@code asked}: {@code sealRequested}
+     * <li>{@code sealed} for the record's epoch, or {@code sealed 3}: {@code sealedConfig}
+     * </ul>
      */
-    static AgentObservations observations(List<String> said, long epoch, List<String> owners) {
-        var licence = Optional.of(owners).filter(o -> o.size() >= VotingConfig.MIN_VOTERS).map(o -> config(epoch, o));
-        return new AgentObservations(argument(said, "epoch ").map(Long::parseLong).orElse(0L),
-                argument(said, "halts ").map(p -> new VotingRecord(epoch, licence, Set.copyOf(Given.names(p)))),
-                argument(said, "loose ").map(p -> Set.copyOf(Given.names(p))).orElse(Set.of()),
-                argument(said, "withdrawn ").map(AgentObservations.Withdrawal::valueOf),
-                said.contains("outdated"),
-                argument(said, "apart ").map(n -> Set.copyOf(Given.names(n))).orElse(Set.of()),
-                unavailableAgents(said), said.contains("there"), said.contains("awaited"),
-                licence.filter(_ -> said.contains("free")),
-                argument(said, "voteless ").map(Given::span)
-                        .orElse(said.contains("free") ? Duration.ofSeconds(10) : Duration.ZERO),
-                said.contains("asked"),
-                argument(said, "sealed ").map(e -> config(Long.parseLong(e), owners))
-                        .or(() -> licence.filter(_ -> said.contains("sealed"))));
+    static AgentObservations observations(List<String> facts, long epoch, List<String> owners) {
+        var config = Optional.of(owners).filter(o -> o.size() >= VotingConfig.MIN_VOTERS).map(o -> config(epoch, o));
+        return new AgentObservations(argument(facts, "epoch ").map(Long::parseLong).orElse(0L),
+                argument(facts, "halts ").map(p -> new VotingRecord(epoch, config, Set.copyOf(Given.names(p)))),
+                argument(facts, "loose ").map(p -> Set.copyOf(Given.names(p))).orElse(Set.of()),
+                argument(facts, "withdrawn ").map(AgentObservations.Withdrawal::valueOf),
+                facts.contains("outdated"),
+                argument(facts, "apart ").map(n -> Set.copyOf(Given.names(n))).orElse(Set.of()),
+                unavailableAgents(facts), facts.contains("there"), facts.contains("awaited"),
+                config.filter(_ -> facts.contains("free")),
+                argument(facts, "voteless ").map(Given::span)
+                        .orElse(facts.contains("free") ? Duration.ofSeconds(10) : Duration.ZERO),
+                facts.contains("asked"),
+                argument(facts, "sealed ").map(e -> config(Long.parseLong(e), owners))
+                        .or(() -> config.filter(_ -> facts.contains("sealed"))));
     }
 
-    private static Map<String, String> unavailableAgents(List<String> said) {
-        var absent = new HashMap<String, String>();
-        argument(said, "absent ").ifPresent(nodes -> Given.names(nodes).forEach(n -> absent.put(n, "")));
-        argument(said, "troubled ").ifPresent(node -> absent.put(node, "/var/lib/quorate is full"));
-        return absent;
+    private static Map<String, String> unavailableAgents(List<String> facts) {
+        var unavailable = new HashMap<String, String>();
+        argument(facts, "absent ").ifPresent(nodes -> Given.names(nodes).forEach(n -> unavailable.put(n, "")));
+        argument(facts, "troubled ").ifPresent(node -> unavailable.put(node, "/var/lib/quorate is full"));
+        return unavailable;
     }
 
-    private static Optional<String> argument(List<String> said, String what) {
-        return said.stream().filter(t -> t.startsWith(what)).map(t -> t.substring(what.length())).findFirst();
+    private static Optional<String> argument(List<String> facts, String prefix) {
+        return facts.stream().filter(t -> t.startsWith(prefix)).map(t -> t.substring(prefix.length())).findFirst();
     }
 }

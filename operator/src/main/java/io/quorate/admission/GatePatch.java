@@ -7,8 +7,9 @@ import io.quorate.api.v1alpha1.Names;
 import java.util.List;
 
 /**
- * What makes a new pod wait for its group, and stay on a node that is not heard of: the same as the chart's
- * MutatingAdmissionPolicy {@code quorate-gate} does.
+ * Builds the JSON Patch that adds Quorate's scheduling gate to a new pod, and the tolerations that keep Kubernetes from
+ * evicting the pod from a not-ready or unreachable node. It must match the chart's MutatingAdmissionPolicy
+ * {@code quorate-gate}.
  */
 final class GatePatch {
 
@@ -17,7 +18,10 @@ final class GatePatch {
 
     private GatePatch() {}
 
-    /** As JSON Patch; empty for a pod that names a node, which the chart's policies refuse. */
+    /**
+     * Returns the patch. It is empty for a pod that sets {@code nodeName}, which the chart's validating policies
+     * reject.
+     */
     static ArrayNode of(NewPod pod) {
         var patch = JsonNodeFactory.instance.arrayNode();
         var spec = pod.spec();
@@ -36,7 +40,10 @@ final class GatePatch {
         }
     }
 
-    /** The first toleration that matches a taint decides: ours go first, and the 300s ones that pods get by default go. */
+    /**
+     * The first toleration that matches a taint decides. Quorate's tolerations are therefore inserted first, and the
+     * pod's own for these taints, such as the default ones of 300 s, are removed.
+     */
     private static void addTolerations(List<NewPod.Toleration> tolerations, ArrayNode patch) {
         if (tolerations.isEmpty()) {
             add(patch, TOLERATIONS).putArray("value");

@@ -20,67 +20,70 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Puts new pods of groups behind the gate where the API server cannot do it itself. Every replica answers, whoever leads;
- * until one does, API servers refuse such pods.
+ * The mutating admission webhook that adds the scheduling gate to the pods of groups on clusters without
+ * MutatingAdmissionPolicy. Every replica serves it, including standbys. While no replica does, the API server rejects
+ * these pods.
  */
 public final class GateWebhook {
 
-    /** The chart's name of its configuration. */
+    /** The name of the chart's MutatingWebhookConfiguration. */
     private static final String CONFIGURATION_NAME = "quorate-gate";
-    /** As long are pods refused after somebody took away what API servers trust. */
+    /** If the {@code caBundle} is removed or overwritten, pods are rejected for up to this long. */
     private static final Duration CA_CHECK_INTERVAL = Duration.ofSeconds(10);
 
     private GateWebhook() {}
 
     /**
-     * @param port 0: any free one
-     * @param votes whether nodes have agents that new pods have to wait for
-     * @throws IllegalArgumentException if the port is taken
+     * Starts the webhook.
+     *
+     * @param port the TCP port, or 0 for any free port
+     * @param addAgentVolume whether agents are running, so that new pods also get the agent's CSI volume
+     * @throws IllegalArgumentException if the port cannot be bound
      */
-    public static TlsServer open(int port, BooleanSupplier votes, AdmissionApi api, SecretApi secrets,
+    public static TlsServer open(int port, BooleanSupplier addAgentVolume, AdmissionApi api, SecretApi secrets,
             Clock clock) {
         return new TlsServer(
-                new TlsServer.Endpoint("QUORATE_WEBHOOK_PORT", port, "/gate", e -> handle(e, votes), CA_CHECK_INTERVAL),
+                new TlsServer.Endpoint("QUORATE_WEBHOOK_PORT", port, "/gate", e -> handle(e, addAgentVolume), CA_CHECK_INTERVAL),
                 () -> caBundle(api), secrets, clock);
     }
 
     static CaBundleTarget.CaBundle caBundle(AdmissionApi api) {
         var webhook = api.webhook(CONFIGURATION_NAME).orElseThrow(() -> new IllegalStateException(
-                "MutatingWebhookConfiguration " + CONFIGURATION_NAME + " is missing: install the chart again"));
+                "MutatingWebhookConfiguration " + CONFIGURATION_NAME + " is missing, so new pods of groups do not get the scheduling gate. Install the chart again"));
         var client = webhook.getWebhooks().getFirst().getClientConfig();
-        var trusted = Optional.ofNullable(client.getCaBundle()).map(b -> Base64.getDecoder().decode(b))
+        var pem = Optional.ofNullable(client.getCaBundle()).map(b -> Base64.getDecoder().decode(b))
                 .map(b -> new String(b, StandardCharsets.US_ASCII)).orElse("");
-        return new CaBundleTarget.CaBundle(host(client), trusted, certificates -> api
+        return new CaBundleTarget.CaBundle(host(client), pem, certificates -> api
                 .update(new MutatingWebhookConfigurationBuilder(webhook).editFirstWebhook().editClientConfig()
                         .withCaBundle(Base64.getEncoder()
                                 .encodeToString(certificates.getBytes(StandardCharsets.US_ASCII)))
                         .endClientConfig().endWebhook().build()));
     }
 
-    /** By which name API servers call the webhook. */
+    /** Returns the host name or IP address at which the API server calls the webhook. */
     private static String host(WebhookClientConfig client) {
         return client.getUrl() == null
                 ? client.getService().getName() + "." + client.getService().getNamespace() + ".svc"
                 : URI.create(client.getUrl()).getHost().replaceAll("[\\[\\]]", "");
     }
 
-    private static void handle(HttpExchange exchange, BooleanSupplier votes) throws IOException {
+    private static void handle(HttpExchange exchange, BooleanSupplier addAgentVolume) throws IOException {
         try (exchange) {
             try {
                 send(exchange, HttpURLConnection.HTTP_OK, "application/json",
-                        Review.read(exchange.getRequestBody()).respond(votes.getAsBoolean()));
+                        Review.read(exchange.getRequestBody()).respond(addAgentVolume.getAsBoolean()));
             } catch (JsonProcessingException e) {
-                // Who has not said all that there is to say does not listen yet.
+                // Drain the request, because a client that is still sending does not read the response.
                 exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
                 send(exchange, HttpURLConnection.HTTP_BAD_REQUEST, "text/plain",
-                        ("no AdmissionReview of a pod: " + e.getOriginalMessage()).getBytes(StandardCharsets.UTF_8));
+                        ("The request is rejected because it is not an AdmissionReview of a pod: " + e.getOriginalMessage()).getBytes(StandardCharsets.UTF_8));
             }
         }
     }
 
-    private static void send(HttpExchange exchange, int code, String type, byte[] text) throws IOException {
+    private static void send(HttpExchange exchange, int code, String type, byte[] body) throws IOException {
         exchange.getResponseHeaders().set("Content-Type", type);
-        exchange.sendResponseHeaders(code, text.length);
-        exchange.getResponseBody().write(text);
+        exchange.sendResponseHeaders(code, body.length);
+        exchange.getResponseBody().write(body);
     }
 }

@@ -3,11 +3,14 @@ package io.quorate.admission;
 import java.util.List;
 import java.util.Objects;
 
-/** Of a pod that is about to be created, what the gate and its node's agent depend on; absent is empty. */
+/**
+ * The fields of a new pod that {@link GatePatch} and {@link VotesPatch} read. An absent field is read as empty, and an
+ * absent {@code os} as Linux. The component names are the JSON keys of a Pod.
+ */
 record NewPod(Spec spec) {
 
     NewPod {
-        Objects.requireNonNull(spec, "the pod has no spec");
+        Objects.requireNonNull(spec, "The field request.object.spec is missing");
     }
 
     record Spec(String nodeName, List<Named> schedulingGates, List<Toleration> tolerations, List<Named> volumes,
@@ -24,7 +27,9 @@ record NewPod(Spec spec) {
         }
     }
 
-    /** A gate, a volume, a volume's mount, an operating system. */
+    /**
+     * Any object of which only the name matters: a scheduling gate, a volume, a volume mount or the operating system.
+     */
     record Named(String name) {
 
         Named {

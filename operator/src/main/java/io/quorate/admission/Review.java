@@ -10,10 +10,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 
-/** What an API server asks about a new pod: an AdmissionReview of {@code admission.k8s.io/v1}. */
+/** The parts of an {@code admission.k8s.io/v1} AdmissionReview that the webhook reads. */
 record Review(Request request) {
 
-    /** As much as an API server takes itself, and what only a request made for that purpose is made of. */
+    /**
+     * The size limit equals the API server's own limit of 3 MiB. The token limit is far above what a real pod needs,
+     * and bounds the memory that a crafted request can use.
+     */
     private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder().maxDocumentLength(3L << 20)
             .maxTokenCount(200_000).build();
     private static final ObjectMapper JSON = JsonMapper
@@ -22,35 +25,35 @@ record Review(Request request) {
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
     Review {
-        Objects.requireNonNull(request, "no request");
+        Objects.requireNonNull(request, "The field request is missing");
     }
 
     record Request(String uid, NewPod object) {
 
         Request {
-            Objects.requireNonNull(uid, "no request.uid");
-            Objects.requireNonNull(object, "no request.object");
+            Objects.requireNonNull(uid, "The field request.uid is missing");
+            Objects.requireNonNull(object, "The field request.object is missing");
         }
     }
 
-    /** @throws IOException if it is too large, or no AdmissionReview of a pod */
-    static Review read(InputStream question) throws IOException {
-        return JSON.readValue(question, Review.class);
+    /** @throws IOException if the body is too large or is not an AdmissionReview of a pod */
+    static Review read(InputStream body) throws IOException {
+        return JSON.readValue(body, Review.class);
     }
 
     /**
-     * The pod is let in, behind the gate.
+     * Returns the AdmissionReview response, which always allows the pod and carries the patch.
      *
-     * @param votes whether its node's agent is to be asked, too
+     * @param addAgentVolume whether the patch also adds the agent's CSI volume
      */
-    byte[] respond(boolean votes) throws IOException {
+    byte[] respond(boolean addAgentVolume) throws IOException {
         var patch = GatePatch.of(request.object());
-        if (votes) {
+        if (addAgentVolume) {
             VotesPatch.addTo(patch, request.object().spec());
         }
-        var answer = JSON.createObjectNode().put("apiVersion", "admission.k8s.io/v1").put("kind", "AdmissionReview");
-        answer.putObject("response").put("uid", request.uid()).put("allowed", true).put("patchType", "JSONPatch")
+        var review = JSON.createObjectNode().put("apiVersion", "admission.k8s.io/v1").put("kind", "AdmissionReview");
+        review.putObject("response").put("uid", request.uid()).put("allowed", true).put("patchType", "JSONPatch")
                 .put("patch", JSON.writeValueAsBytes(patch));
-        return JSON.writeValueAsBytes(answer);
+        return JSON.writeValueAsBytes(review);
     }
 }

@@ -4,8 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.util.List;
 
 /**
- * What makes the kubelet ask the node's agent before it starts a pod: the same as the chart's MutatingAdmissionPolicy
- * {@code quorate-votes} does.
+ * Builds the JSON Patch that adds the agent's inline CSI volume to a new pod. The kubelet must ask the agent to mount
+ * the volume, so the agent can delay the pod's start until the node has the quorum lease. The patch must match the
+ * chart's MutatingAdmissionPolicy {@code quorate-votes}.
  */
 final class VotesPatch {
 
@@ -14,7 +15,10 @@ final class VotesPatch {
 
     private VotesPatch() {}
 
-    /** Adds it to a patch. The processes of a virtual machine are not halted with their control group: there it adds nothing. */
+    /**
+     * Appends the operations to a patch. Nothing is added for a pod that sets {@code nodeName}, does not run on Linux,
+     * or has a RuntimeClass. Freezing a cgroup may not stop a sandbox that is a virtual machine.
+     */
     static void addTo(ArrayNode patch, NewPod.Spec spec) {
         if (!spec.nodeName().isEmpty() || !spec.runtimeClassName().isEmpty() || !spec.os().name().equals("linux")) {
             return;
@@ -39,5 +43,5 @@ final class VotesPatch {
         }
     }
 
-    private static boolean containsAgentVolume(List<NewPod.Named> all) { return all.contains(new NewPod.Named(VOLUME)); }
+    private static boolean containsAgentVolume(List<NewPod.Named> entries) { return entries.contains(new NewPod.Named(VOLUME)); }
 }

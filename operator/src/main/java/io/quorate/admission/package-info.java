@@ -1,5 +1,5 @@
 /**
- * What the chart's MutatingAdmissionPolicy does on newer clusters, the operator does here by a webhook: it puts new pods of
- * groups behind the gate.
+ * The mutating admission webhook, which adds the scheduling gate, tolerations and the agent's CSI volume to new pods of
+ * groups. Clusters that support MutatingAdmissionPolicy use the chart's policies instead.
  */
 package io.quorate.admission;

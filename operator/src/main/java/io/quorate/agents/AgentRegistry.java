@@ -29,39 +29,49 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps what each node's agent is to know, and what they say. A group that has changed is told to its own nodes, and to no others; of
- * an agent that is new, or has moved, the groups of its node are told.
+ * The operator's in-memory view of the agents. It stores each agent's latest {@link SyncRequest}, publishes each node's
+ * assignments to the node's long poll, and summarizes the agents' state as {@link AgentObservations} for the planner.
+ *
+ * <p>A change to a group is published only to that group's nodes. A new agent, or one with a new address, causes only
+ * the groups of its node to be published again. Nothing here is persisted: a new leader rebuilds the view from the
+ * group records and the agents' requests.
+ *
+ * <p>The active node of a group is the node that its latest claim names.
  */
 public final class AgentRegistry implements Agents {
 
     /**
-     * @param config by which it was to run last
-     * @param configToSeal by which nobody is to run it any more
-     * @param assignedNodes nodes that know of it
+     * A group as it was last reconciled.
+     *
+     * @param config the latest voting config that was assigned to the group
+     * @param configToSeal the config whose epoch the voters are asked to seal
+     * @param assignedNodes the nodes that have an assignment for the group
      */
     private record TrackedGroup(Declaration declared, GroupRecord record, Optional<VotingConfig> config,
             Optional<VotingConfig> configToSeal,
             Set<String> assignedNodes) {}
 
     /**
-     * @param groups what its node says of each, by uid
-     * @param error why it can't write down what it is told; "" if it can
+     * The content of an agent's latest sync request.
+     *
+     * @param groups the agent's state for each group, by UID
+     * @param error why the agent cannot serve groups; empty if it can
      */
     private record AgentState(AssignmentPlanner.Agent agent, Map<String, SyncRequest.GroupState> groups, String error) {
 
-        Optional<VotingConfig> config(String group) {
-            return Optional.ofNullable(groups.get(group)).flatMap(SyncRequest.GroupState::config);
+        Optional<VotingConfig> config(String uid) {
+            return Optional.ofNullable(groups.get(uid)).flatMap(SyncRequest.GroupState::config);
         }
 
-        /** Whether its groups are told the same of both. */
+        /** Returns whether the two states agree in everything that assignments depend on. */
         boolean yieldsSameAssignments(AgentState other) {
             return agent.equals(other.agent()) && configs().equals(other.configs());
         }
 
-        /** Whether it had the votes that a group runs by now. */
-        boolean heldLease(SyncRequest.GroupState known) {
-            var before = groups.get(known.uid());
-            return before != null && before.leaseHeld() && before.config().equals(known.config());
+        /** Returns whether this earlier state had a valid lease under the config that is reported now. */
+        boolean heldLease(SyncRequest.GroupState reported) {
+            var previous = groups.get(reported.uid());
+            return previous != null && previous.leaseHeld() && previous.config().equals(reported.config());
         }
 
         private Set<VotingConfig> configs() {
@@ -69,7 +79,10 @@ public final class AgentRegistry implements Agents {
         }
     }
 
-    /** If the node is lost, its Lease tells by then. If it is not, its agent alone is away. */
+    /**
+     * How long a node counts as isolated. By then its Node Lease shows whether the node is lost or only its agent is
+     * down.
+     */
     private static final Duration ISOLATION_TIMEOUT = Duration.ofMinutes(2);
 
     private final String instanceId = UUID.randomUUID().toString();
@@ -78,37 +91,39 @@ public final class AgentRegistry implements Agents {
     private final Map<String, LongPollSlot> slots = new ConcurrentHashMap<>();
     private final Map<String, AgentState> agents = new HashMap<>();
     private final Map<String, TrackedGroup> groups = new HashMap<>();
-    /** By uid, what was heard of a group when it was looked at last. */
+    /** The observations that were last computed for a reconciliation, by group UID. */
     private final Map<String, AgentObservations> lastObservations = new HashMap<>();
-    /** By node, whose other nodes have lost it, until it is heard again. */
+    /**
+     * The nodes that lost a lease without reporting it, by name. An entry is removed when the node's agent syncs again.
+     */
     private final Map<String, Isolation> isolations = new HashMap<>();
-    /** By node, the uids of groups that it has to do with. */
+    /** The UIDs of the groups that each node owns or claims. */
     private final Map<String, Set<String>> groupsByNode = new HashMap<>();
     private final PeerConnectivity connectivity;
     private final DuplicateNodeDetector duplicates;
     private final Supplier<Duration> clock;
 
-    /** @param groups uids */
+    /** @param groups the UIDs of the groups whose lease the node has lost */
     private record Isolation(Duration since, Set<String> groups) {}
 
     /**
-     * @param keys a key for each group's uid, the same in every operator
-     * @param terms empty if groups are to run without votes
+     * @param groupKeys maps a group's UID to its HMAC key, which is the same in every replica
+     * @param timing empty if all groups are to run without votes ({@code agent.leaving})
      */
-    public AgentRegistry(UnaryOperator<String> keys, Optional<LeaseTiming> terms) {
-        this(keys, terms, () -> Duration.ofNanos(System.nanoTime()));
+    public AgentRegistry(UnaryOperator<String> groupKeys, Optional<LeaseTiming> timing) {
+        this(groupKeys, timing, () -> Duration.ofNanos(System.nanoTime()));
     }
 
-    /** @param clock that only goes forward */
-    public AgentRegistry(UnaryOperator<String> keys, Optional<LeaseTiming> terms, Supplier<Duration> clock) {
-        this.groupKeys = keys;
-        this.timing = terms;
+    /** @param clock a monotonic clock */
+    public AgentRegistry(UnaryOperator<String> groupKeys, Optional<LeaseTiming> timing, Supplier<Duration> clock) {
+        this.groupKeys = groupKeys;
+        this.timing = timing;
         this.clock = clock;
         connectivity = new PeerConnectivity(clock);
         duplicates = new DuplicateNodeDetector(clock);
     }
 
-    /** A group was looked at. */
+    /** Records a reconciled group, and publishes new assignments if its record or quorum policy has changed. */
     public synchronized void updateGroup(Declaration declared, GroupRecord record) {
         var before = Optional.ofNullable(groups.get(declared.uid()));
         if (before.filter(g -> g.record().equals(record) && g.declared().quorum().equals(declared.quorum()))
@@ -118,11 +133,11 @@ public final class AgentRegistry implements Agents {
         }
     }
 
-    /** A group is gone. */
+    /** Removes a deleted group and its assignments. */
     public synchronized void removeGroup(String uid) {
         connectivity.forget(uid);
         lastObservations.remove(uid);
-        isolations.values().forEach(a -> a.groups().remove(uid));
+        isolations.values().forEach(isolation -> isolation.groups().remove(uid));
         var before = groups.remove(uid);
         if (before != null) {
             before.assignedNodes().forEach(n -> slot(n).remove(uid));
@@ -131,111 +146,122 @@ public final class AgentRegistry implements Agents {
     }
 
     @Override
-    public synchronized void seal(String uid, VotingConfig licence) {
+    public synchronized void seal(String uid, VotingConfig config) {
         Optional.ofNullable(groups.get(uid)).ifPresent(
-                g -> publishAssignments(new TrackedGroup(g.declared(), g.record(), g.config(), Optional.of(licence), g.assignedNodes())));
+                g -> publishAssignments(new TrackedGroup(g.declared(), g.record(), g.config(), Optional.of(config), g.assignedNodes())));
     }
 
-    /** Of a group that was looked at. */
+    /** Returns a group's epoch, or empty if this operator has not reconciled the group. */
     synchronized OptionalLong epoch(String uid) {
         var group = groups.get(uid);
         return group == null ? OptionalLong.empty() : OptionalLong.of(group.record().epoch());
     }
 
-    /** A node's agent asks: whether another does so under the same name. */
-    synchronized Optional<DuplicateNodeDetector.Duplicate> checkDuplicate(String node, SyncRequest report) {
-        return duplicates.recordSync(AssignmentPlanner.Agent.of(node, report).member(), report.address(),
-                Lists.any(report.groups(), g -> !g.guardedPods().isEmpty() || !g.unguardedPods().isEmpty()));
+    /**
+     * Records a sync for duplicate detection, and returns the conflict if another live agent uses the same node name.
+     */
+    synchronized Optional<DuplicateNodeDetector.Duplicate> checkDuplicate(String node, SyncRequest request) {
+        return duplicates.recordSync(AssignmentPlanner.Agent.of(node, request).member(), request.address(),
+                Lists.any(request.groups(), g -> !g.guardedPods().isEmpty() || !g.unguardedPods().isEmpty()));
     }
 
     /**
-     * A node's agent asks. By what its node runs groups an operator has told it, maybe an earlier one: that goes on. Returns the
-     * groups of which something else is known now.
+     * Records an agent's state. A voting config that the agent reports is adopted, because an earlier leader may have
+     * issued it.
+     *
+     * @return the groups whose observations have changed and that need to be reconciled
      */
-    synchronized List<Declaration> recordSync(String node, SyncRequest report) {
-        var heard = new AgentState(AssignmentPlanner.Agent.of(node, report), report.groupsByUid(),
-                Objects.requireNonNullElse(report.error(), ""));
-        var before = agents.put(node, heard);
+    synchronized List<Declaration> recordSync(String node, SyncRequest request) {
+        var agentState = new AgentState(AssignmentPlanner.Agent.of(node, request), request.groupsByUid(),
+                Objects.requireNonNullElse(request.error(), ""));
+        var before = agents.put(node, agentState);
         isolations.remove(node);
-        if (before == null || !before.yieldsSameAssignments(heard)) {
+        if (before == null || !before.yieldsSameAssignments(agentState)) {
             Set.copyOf(groupsByNode.getOrDefault(node, Set.of())).forEach(uid -> publishAssignments(groups.get(uid)));
         }
-        connectivity.recordSync(heard.agent().member());
-        report.groups().stream().filter(g -> isActiveNode(node, g))
+        connectivity.recordSync(agentState.agent().member());
+        request.groups().stream().filter(g -> isActiveNode(node, g))
                 .forEach(g -> trackConnectivity(node, g, before != null && before.heldLease(g)));
-        report.groups().stream().filter(SyncRequest.GroupState::hasFreeVote).flatMap(g -> staleFreeVoters(g.uid()))
+        request.groups().stream().filter(SyncRequest.GroupState::hasFreeVote).flatMap(g -> staleFreeVoters(g.uid()))
                 .forEach(v -> slot(v.node()).wake());
-        return report.groups().stream().map(g -> groups.get(g.uid())).filter(Objects::nonNull)
+        return request.groups().stream().map(g -> groups.get(g.uid())).filter(Objects::nonNull)
                 .filter(this::hasNewObservations).map(TrackedGroup::declared).toList();
     }
 
-    /** Who said that its vote is free before the active node was heard last, and said there that it has votes: is it still so? */
+    /**
+     * Returns the voters that reported a free vote before the active node last reported a valid lease. Their reports
+     * may be stale, so their long polls are ended to make them report again.
+     */
     Stream<Member> staleFreeVoters(String uid) {
         var active = Optional.ofNullable(groups.get(uid)).flatMap(g -> g.record().claim())
                 .map(c -> agents.get(c.node()))
-                .filter(h -> reports(uid, h.agent().member(), SyncRequest.GroupState::leaseHeld));
-        return active.stream().flatMap(h -> h.config(uid).stream().flatMap(l -> l.voters().stream())
-                .filter(v -> reports(uid, v, SyncRequest.GroupState::hasFreeVote) && !connectivity.syncedAfter(v, h.agent().member())));
+                .filter(state -> reports(uid, state.agent().member(), SyncRequest.GroupState::leaseHeld));
+        return active.stream().flatMap(state -> state.config(uid).stream().flatMap(cfg -> cfg.voters().stream())
+                .filter(v -> reports(uid, v, SyncRequest.GroupState::hasFreeVote) && !connectivity.syncedAfter(v, state.agent().member())));
     }
 
-    private void trackConnectivity(String node, SyncRequest.GroupState known, boolean heldBefore) {
-        var licence = known.config().orElseThrow();
-        if (known.majorityReachable() != null && connectivity.trackPartition(known.uid(), licence, known.leaseHeld(), heldBefore,
-                known.majorityReachable())) {
-            licence.voters().forEach(v -> slot(v.node()).wake());
+    /**
+     * Passes the active node's report to {@link PeerConnectivity}, and makes the voters sync at once if a partition may
+     * have begun.
+     */
+    private void trackConnectivity(String node, SyncRequest.GroupState reported, boolean heldBefore) {
+        var config = reported.config().orElseThrow();
+        if (reported.majorityReachable() != null && connectivity.trackPartition(reported.uid(), config, reported.leaseHeld(), heldBefore,
+                reported.majorityReachable())) {
+            config.voters().forEach(v -> slot(v.node()).wake());
         }
-        connectivity.trackMissingLease(known.uid(), licence, known.leaseHeld(),
-                v -> reports(known.uid(), v, w -> w.hasFreeVote() || w.votedFor().equals(node)));
+        connectivity.trackMissingLease(reported.uid(), config, reported.leaseHeld(),
+                v -> reports(reported.uid(), v, state -> state.hasFreeVote() || state.votedFor().equals(node)));
     }
 
     private boolean hasNewObservations(TrackedGroup group) {
         var uid = group.declared().uid();
         var before = lastObservations.getOrDefault(uid, AgentObservations.NONE);
-        var now = observe(uid, group.record());
-        var runs = group.record().held().isPresent();
-        return !now.reconcileTriggers(runs).equals(before.reconcileTriggers(runs));
+        var current = observe(uid, group.record());
+        var running = group.record().held().isPresent();
+        return !current.reconcileTriggers(running).equals(before.reconcileTriggers(running));
     }
 
-    /** Only the node that is to run a group now can say whether it has the votes. */
-    private boolean isActiveNode(String node, SyncRequest.GroupState known) {
-        return Optional.ofNullable(groups.get(known.uid())).map(TrackedGroup::record)
-                .filter(r -> known.config().filter(l -> l.epoch() == r.epoch()).isPresent())
+    /** Returns whether the report comes from the group's active node and concerns the current epoch. */
+    private boolean isActiveNode(String node, SyncRequest.GroupState reported) {
+        return Optional.ofNullable(groups.get(reported.uid())).map(TrackedGroup::record)
+                .filter(r -> reported.config().filter(cfg -> cfg.epoch() == r.epoch()).isPresent())
                 .flatMap(GroupRecord::claim).filter(c -> c.node().equals(node)).isPresent();
     }
 
     @Override
     public synchronized AgentObservations observations(String uid, GroupRecord record) {
-        var now = observe(uid, record);
-        lastObservations.put(uid, now);
-        now.isolatedNodes()
+        var current = observe(uid, record);
+        lastObservations.put(uid, current);
+        current.isolatedNodes()
                 .forEach(n -> isolations.computeIfAbsent(n, _ -> new Isolation(clock.get(), new HashSet<>())).groups().add(uid));
-        return now;
+        return current;
     }
 
     private AgentObservations observe(String uid, GroupRecord record) {
         var active = record.claim().filter(c -> c.epoch() == record.epoch()).map(c -> agents.get(c.node()))
-                .map(h -> h.groups().get(uid));
-        var lives = active.flatMap(SyncRequest.GroupState::config).filter(l -> l.epoch() == record.epoch());
-        var licence = record.mandate().flatMap(VotingRecord::config);
-        var free = licence.filter(l -> l.isSealQuorum(Lists.filter(l.voters(), connectivity::syncedRecently).stream()
+                .map(state -> state.groups().get(uid));
+        var activeConfig = active.flatMap(SyncRequest.GroupState::config).filter(cfg -> cfg.epoch() == record.epoch());
+        var config = record.mandate().flatMap(VotingRecord::config);
+        var sealable = config.filter(cfg -> cfg.isSealQuorum(Lists.filter(cfg.voters(), connectivity::syncedRecently).stream()
                 .filter(v -> reports(uid, v, SyncRequest.GroupState::hasFreeVote)).toList()));
-        var absent = nodesOf(record).stream().filter(n -> !syncedRecently(n) || !agents.get(n).error().isEmpty())
+        var unavailable = nodesOf(record).stream().filter(n -> !syncedRecently(n) || !agents.get(n).error().isEmpty())
                 .collect(Collectors.toMap(n -> n, n -> syncedRecently(n) ? agents.get(n).error() : ""));
         return new AgentObservations(
-                nodesOf(record).stream().map(agents::get).filter(Objects::nonNull).map(h -> h.groups().get(uid))
+                nodesOf(record).stream().map(agents::get).filter(Objects::nonNull).map(state -> state.groups().get(uid))
                         .filter(Objects::nonNull).mapToLong(SyncRequest.GroupState::epoch).filter(e -> e > record.epoch())
                         .max().orElse(0),
-                lives.map(l -> new VotingRecord(l.epoch(), Optional.of(l), active.orElseThrow().guardedPods()))
-                        .filter(m -> !m.pods().isEmpty()),
+                activeConfig.map(cfg -> new VotingRecord(cfg.epoch(), Optional.of(cfg), active.orElseThrow().guardedPods()))
+                        .filter(voting -> !voting.pods().isEmpty()),
                 active.map(SyncRequest.GroupState::unguardedPods).orElse(Set.of()),
-                lives.flatMap(_ -> withdrawal(uid, record)),
-                areVotersOutdated(uid, record, lives, active),
-                isolatedNodes(uid, free.filter(l -> l.epoch() == record.epoch()).flatMap(l -> record.claim().map(Claim::node)
-                        .filter(n -> isIsolated(n, uid, l)))),
-                absent, timing.isPresent() && absent.isEmpty(), false, free, connectivity.votesFreeFor(uid, free),
-                licence.isPresent() && Optional.ofNullable(groups.get(uid)).flatMap(TrackedGroup::configToSeal).equals(licence),
-                licence.filter(l -> l.isSealQuorum(l.voters().stream()
-                        .filter(v -> reports(uid, v, g -> g.sealedEpoch() >= l.epoch())).toList())));
+                activeConfig.flatMap(_ -> withdrawal(uid, record)),
+                areVotersOutdated(uid, record, activeConfig, active),
+                isolatedNodes(uid, sealable.filter(cfg -> cfg.epoch() == record.epoch()).flatMap(cfg -> record.claim().map(Claim::node)
+                        .filter(n -> isIsolated(n, uid, cfg)))),
+                unavailable, timing.isPresent() && unavailable.isEmpty(), false, sealable, connectivity.votesFreeFor(uid, sealable),
+                config.isPresent() && Optional.ofNullable(groups.get(uid)).flatMap(TrackedGroup::configToSeal).equals(config),
+                config.filter(cfg -> cfg.isSealQuorum(cfg.voters().stream()
+                        .filter(v -> reports(uid, v, g -> g.sealedEpoch() >= cfg.epoch())).toList())));
     }
 
     private Optional<AgentObservations.Withdrawal> withdrawal(String uid, GroupRecord record) {
@@ -244,27 +270,31 @@ public final class AgentRegistry implements Agents {
                 : Optional.of(AgentObservations.Withdrawal.PEERS_UNREACHABLE).filter(_ -> !connectivity.areVotesEnabled(uid, record.epoch()));
     }
 
-    /** Votes that were withdrawn may count again once the active node reaches the others, but only under a new epoch. */
-    private boolean areVotersOutdated(String uid, GroupRecord record, Optional<VotingConfig> lives,
+    /**
+     * Returns whether a new epoch would change the group's voters, turn votes on, or turn them off. Withdrawn votes can
+     * resume once the active node reaches its peers, but only under a new epoch.
+     */
+    private boolean areVotersOutdated(String uid, GroupRecord record, Optional<VotingConfig> activeConfig,
             Optional<SyncRequest.GroupState> active) {
-        var possible = record.withoutVotes()
+        var canUseVotes = record.withoutVotes()
                 ? active.filter(SyncRequest.GroupState::reachesMajority).isPresent() && connectivity.isBackoffOver(uid)
-                : lives.isPresent();
-        if (!possible || record.claim().map(Claim::node).filter(this::syncedRecently).isEmpty()) {
+                : activeConfig.isPresent();
+        if (!canUseVotes || record.claim().map(Claim::node).filter(this::syncedRecently).isEmpty()) {
             return false;
         }
         var group = Optional.ofNullable(groups.get(uid));
-        if (lives.isPresent() && group.filter(g -> !AssignmentPlanner.usesVotes(g.declared(), record)).isPresent()) {
-            // It has been declared anew, and would be halted with those that voted before.
+        if (activeConfig.isPresent() && group.filter(g -> !AssignmentPlanner.usesVotes(g.declared(), record)).isPresent()) {
+            // The spec no longer allows votes. Without a new epoch, losing the old voters would still freeze the
+            // cgroups.
             return true;
         }
         var next = group.flatMap(g -> timing.flatMap(
-                t -> AssignmentPlanner.freshConfig(g.declared(), record, knownAgents(record.owners().stream()), lives, t)));
-        return next.filter(l -> l.isMajority(Lists.filter(l.voters(), connectivity::syncedRecently))).isPresent()
-                && (record.withoutVotes() || !next.equals(lives));
+                t -> AssignmentPlanner.freshConfig(g.declared(), record, knownAgents(record.owners().stream()), activeConfig, t)));
+        return next.filter(cfg -> cfg.isMajority(Lists.filter(cfg.voters(), connectivity::syncedRecently))).isPresent()
+                && (record.withoutVotes() || !next.equals(activeConfig));
     }
 
-    /** Agents of nodes, as they were heard last. */
+    /** Returns the agents of those nodes that have synced with this operator, by node name. */
     private Map<String, AssignmentPlanner.Agent> knownAgents(Stream<String> nodes) {
         return nodes.distinct().filter(agents::containsKey)
                 .collect(Collectors.toMap(n -> n, n -> agents.get(n).agent()));
@@ -278,58 +308,65 @@ public final class AgentRegistry implements Agents {
                 active.stream()).collect(Collectors.toSet());
     }
 
-    /** An agent that lives and loses its votes says so before its voters are free. What they said before it had them counts no more. */
-    private boolean isIsolated(String active, String uid, VotingConfig licence) {
-        var heard = agents.get(active);
-        return heard == null
+    /**
+     * Returns whether the active node has lost its lease without reporting it. A connected agent reports the loss
+     * before the voters' locks expire. Only free votes that were reported after the active node's last sync count. An
+     * agent that has never synced gets the startup grace period.
+     */
+    private boolean isIsolated(String active, String uid, VotingConfig config) {
+        var agentState = agents.get(active);
+        return agentState == null
                 ? connectivity.isStartupOver()
-                : Optional.ofNullable(heard.groups().get(uid)).filter(SyncRequest.GroupState::leaseHeld)
-                        .flatMap(SyncRequest.GroupState::config).filter(licence::equals).isPresent()
-                        && licence.isSealQuorum(Lists.filter(licence.voters(), v -> reports(uid, v, SyncRequest.GroupState::hasFreeVote)
-                                && connectivity.syncedAfter(v, heard.agent().member())));
+                : Optional.ofNullable(agentState.groups().get(uid)).filter(SyncRequest.GroupState::leaseHeld)
+                        .flatMap(SyncRequest.GroupState::config).filter(config::equals).isPresent()
+                        && config.isSealQuorum(Lists.filter(config.voters(), v -> reports(uid, v, SyncRequest.GroupState::hasFreeVote)
+                                && connectivity.syncedAfter(v, agentState.agent().member())));
     }
 
     private boolean syncedRecently(String node) {
-        return Optional.ofNullable(agents.get(node)).filter(h -> connectivity.syncedRecently(h.agent().member())).isPresent();
+        return Optional.ofNullable(agents.get(node)).filter(state -> connectivity.syncedRecently(state.agent().member())).isPresent();
     }
 
-    private boolean reports(String uid, Member voter, Predicate<SyncRequest.GroupState> what) {
-        return Optional.ofNullable(agents.get(voter.node())).filter(h -> h.agent().member().equals(voter))
-                .map(h -> h.groups().get(uid)).filter(what).isPresent();
+    /** Returns whether the latest report of this exact member, not only of its node, satisfies a condition. */
+    private boolean reports(String uid, Member voter, Predicate<SyncRequest.GroupState> condition) {
+        return Optional.ofNullable(agents.get(voter.node())).filter(state -> state.agent().member().equals(voter))
+                .map(state -> state.groups().get(uid)).filter(condition).isPresent();
     }
 
+    /** Computes the group's assignments, puts them into the nodes' long poll slots, and removes obsolete ones. */
     private void publishAssignments(TrackedGroup group) {
         var uid = group.declared().uid();
         var record = group.record();
         var nodes = nodesOf(record);
-        var licence = record.mandate().flatMap(VotingRecord::config).filter(l -> l.epoch() == record.epoch())
+        var config = record.mandate().flatMap(VotingRecord::config).filter(cfg -> cfg.epoch() == record.epoch())
                 .or(() -> reportedConfig(uid, record)).or(group::config);
-        var voters = Stream.concat(licence.stream(), record.mandate().flatMap(VotingRecord::config).stream())
-                .flatMap(l -> l.voters().stream()).map(Member::node);
-        var known = knownAgents(Stream.concat(nodes.stream(), voters));
-        var sealing = group.configToSeal().filter(l -> hasUnprovenInstances(record, l));
-        var orders = AssignmentPlanner.of(group.declared(), record, groupKeys.apply(uid), known, licence, timing,
-                sealing.map(VotingConfig::epoch).orElse(0L));
-        var left = new HashSet<>(group.assignedNodes());
-        left.removeAll(orders.keySet());
-        left.forEach(n -> slot(n).remove(uid));
-        orders.forEach((node, duty) -> slot(node).put(duty));
-        var given = orders.values().stream().flatMap(d -> d.config().stream()).findFirst();
-        var before = Optional.ofNullable(groups.put(uid, new TrackedGroup(group.declared(), record, given.or(() -> licence),
-                sealing, Set.copyOf(orders.keySet()))));
+        var voters = Stream.concat(config.stream(), record.mandate().flatMap(VotingRecord::config).stream())
+                .flatMap(cfg -> cfg.voters().stream()).map(Member::node);
+        var knownAgents = knownAgents(Stream.concat(nodes.stream(), voters));
+        var configToSeal = group.configToSeal().filter(cfg -> hasUnprovenInstances(record, cfg));
+        var assignments = AssignmentPlanner.of(group.declared(), record, groupKeys.apply(uid), knownAgents, config, timing,
+                configToSeal.map(VotingConfig::epoch).orElse(0L));
+        var unassigned = new HashSet<>(group.assignedNodes());
+        unassigned.removeAll(assignments.keySet());
+        unassigned.forEach(n -> slot(n).remove(uid));
+        assignments.forEach((node, assignment) -> slot(node).put(assignment));
+        var assignedConfig = assignments.values().stream().flatMap(assignment -> assignment.config().stream()).findFirst();
+        var before = Optional.ofNullable(groups.put(uid, new TrackedGroup(group.declared(), record, assignedConfig.or(() -> config),
+                configToSeal, Set.copyOf(assignments.keySet()))));
         before.map(g -> nodesOf(g.record())).orElse(Set.of()).forEach(n -> groupsByNode.get(n).remove(uid));
         nodes.forEach(n -> groupsByNode.computeIfAbsent(n, _ -> new HashSet<>()).add(uid));
     }
 
-    /** Whether anything that ran by a licence is not proven to have stopped. */
-    private static boolean hasUnprovenInstances(GroupRecord record, VotingConfig licence) {
-        return record.mandate().filter(m -> m.config().equals(Optional.of(licence)))
-                .filter(m -> Lists.any(record.unsettled(), i -> m.pods().contains(i.podUid()))).isPresent();
+    /** Returns whether a pod that ran under the config is not yet proven stopped. */
+    private static boolean hasUnprovenInstances(GroupRecord record, VotingConfig config) {
+        return record.mandate().filter(voting -> voting.config().equals(Optional.of(config)))
+                .filter(voting -> Lists.any(record.unsettled(), i -> voting.pods().contains(i.podUid()))).isPresent();
     }
 
+    /** Returns the config that the active node reports for the current epoch. */
     private Optional<VotingConfig> reportedConfig(String uid, GroupRecord record) {
-        return record.claim().map(c -> agents.get(c.node())).flatMap(a -> a.config(uid))
-                .filter(l -> l.epoch() == record.epoch());
+        return record.claim().map(c -> agents.get(c.node())).flatMap(state -> state.config(uid))
+                .filter(cfg -> cfg.epoch() == record.epoch());
     }
 
     private static Set<String> nodesOf(GroupRecord record) {
@@ -339,14 +376,14 @@ public final class AgentRegistry implements Agents {
 
     private LongPollSlot slot(String node) { return slots.computeIfAbsent(node, _ -> new LongPollSlot(instanceId)); }
 
-    /** What a node's agent is to know, once that is something else than what it knows, or after a while. */
-    LongPollSlot.Snapshot await(String node, String known, Duration patience) throws InterruptedException {
-        Duration latest;
+    /** Returns a node's assignments as soon as they differ from the known version, or after at most {@code maxWait}. */
+    LongPollSlot.Snapshot await(String node, String knownVersion, Duration maxWait) throws InterruptedException {
+        Duration timeout;
         synchronized (this) {
-            latest = connectivity.pollTimeout(node, patience);
+            timeout = connectivity.pollTimeout(node, maxWait);
         }
-        // What was no news yet when it asked may be some then.
-        var settles = connectivity.startupRemaining();
-        return slot(node).await(known, settles.isZero() || settles.compareTo(latest) > 0 ? latest : settles);
+        // The end of the startup grace period can change the observations, so the agent must sync again then.
+        var startupRemaining = connectivity.startupRemaining();
+        return slot(node).await(knownVersion, startupRemaining.isZero() || startupRemaining.compareTo(timeout) > 0 ? timeout : startupRemaining);
     }
 }

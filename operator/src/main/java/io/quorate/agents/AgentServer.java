@@ -18,39 +18,41 @@ import java.util.function.UnaryOperator;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Where agents reach the operator, and what both sides trust each other by. */
+/** Sets up the HTTPS endpoint that agents sync with, and derives the keys with which agents authenticate each other. */
 public final class AgentServer {
 
-    /** The ConfigMap that the chart's agents have as a file: by its certificates they know the operator. */
+    /** The ConfigMap with the CA bundle. Agents mount it and use it to verify the operator's certificate. */
     private static final String CA_CONFIG_MAP = "quorate-agents";
     private static final String CA_BUNDLE_KEY = "ca.crt";
-    /** Agents go by what they were told last: nothing is urgent. */
+    /** A long interval is enough, because agents keep using their last assignments while they cannot sync. */
     private static final Duration CA_CHECK_INTERVAL = Duration.ofMinutes(5);
     private static final String HMAC = "HmacSHA256";
 
     private AgentServer() {}
 
     /**
-     * @param port 0: any free one
-     * @param host by which agents call
-     * @param namespace the operator's own
-     * @throws IllegalArgumentException if the port is taken
+     * Starts the endpoint.
+     *
+     * @param port the TCP port, or 0 for any free port
+     * @param host the name or IP address that agents connect to
+     * @param namespace the operator's namespace
+     * @throws IllegalArgumentException if the port cannot be bound
      */
-    public static TlsServer open(int port, String host, AgentSyncHandler desk, String namespace, Api api,
+    public static TlsServer open(int port, String host, AgentSyncHandler handler, String namespace, Api api,
             SecretApi secrets, Clock clock) {
-        return new TlsServer(new TlsServer.Endpoint("QUORATE_AGENT_PORT", port, "/agents", desk, CA_CHECK_INTERVAL),
+        return new TlsServer(new TlsServer.Endpoint("QUORATE_AGENT_PORT", port, "/agents", handler, CA_CHECK_INTERVAL),
                 () -> caBundle(host, namespace, api), secrets, clock);
     }
 
     private static CaBundleTarget.CaBundle caBundle(String host, String namespace, Api api) {
-        var before = api.configMap(namespace, CA_CONFIG_MAP);
-        var trusted = before.map(ConfigMap::getData).map(d -> d.get(CA_BUNDLE_KEY)).orElse("");
-        return new CaBundleTarget.CaBundle(host, trusted, certificates -> {
+        var existing = api.configMap(namespace, CA_CONFIG_MAP);
+        var pem = existing.map(ConfigMap::getData).map(d -> d.get(CA_BUNDLE_KEY)).orElse("");
+        return new CaBundleTarget.CaBundle(host, pem, certificates -> {
             var next = new ConfigMapBuilder().withNewMetadata().withNamespace(namespace).withName(CA_CONFIG_MAP)
                     .addToLabels(Names.RECORD_LABEL, "agents").addToLabels("app.kubernetes.io/managed-by", "quorate")
-                    .withResourceVersion(before.map(m -> m.getMetadata().getResourceVersion()).orElse(null))
+                    .withResourceVersion(existing.map(m -> m.getMetadata().getResourceVersion()).orElse(null))
                     .endMetadata().withData(Map.of(CA_BUNDLE_KEY, certificates)).build();
-            if (before.isPresent()) {
+            if (existing.isPresent()) {
                 api.update(next);
             } else {
                 api.create(next);
@@ -59,9 +61,10 @@ public final class AgentServer {
     }
 
     /**
-     * A key for each group's uid, the same in all replicas: by it the group's nodes know each other.
+     * Returns a function from a group's UID to the HMAC key for the group's vote messages. The keys are derived from
+     * the shared Secret, so every replica computes the same ones.
      *
-     * @throws IllegalStateException if the chart's Secret is not there
+     * @throws IllegalStateException if the chart's Secret is missing
      */
     public static UnaryOperator<String> groupKeys(SecretApi secrets) {
         var secret = new SecretKeySpec(SharedSecret.bytes(secrets, "groups.key"), HMAC);

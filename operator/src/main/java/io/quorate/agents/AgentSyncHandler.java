@@ -18,36 +18,36 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Where agents ask what there is to do: each question waits until there is something new. A node is told of its own groups, and of
- * nothing else.
+ * Serves the agents' long poll. An agent posts a {@link SyncRequest}, and the {@link SyncResponse} is sent when the
+ * node's assignments change or the poll times out. An agent receives only the assignments of its own node.
  */
 public final class AgentSyncHandler implements HttpHandler {
 
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(20);
-    /** A node has some hundred groups at most. */
+    /** Enough for the several hundred groups that a node can have. */
     private static final int MAX_BODY_BYTES = 1 << 20;
     private static final String BEARER = "Bearer ";
 
-    /** The operator that looks after groups now. */
+    /** The operations that the handler needs from the replica that is the leader. */
     public interface Leader {
 
         AgentRegistry registry();
 
         /**
-         * Whether a group does not exist any more, for sure.
+         * Returns true only if the group is confirmed not to exist.
          *
-         * @param name its namespace and name, as in {@code shop/orders-db}
+         * @param name the group's namespace and name, as in {@code shop/orders-db}
          */
         boolean isDeleted(String name, String uid);
 
         /**
-         * Has new pods wait for agents, as there are some.
+         * Notes that an agent has synced, so that new pods get the agent's CSI volume from now on.
          *
-         * @param begins whether this one was told nothing yet
+         * @param agentStarted whether the agent has not applied a response since it started
          */
-        void onAgentSync(boolean begins);
+        void onAgentSync(boolean agentStarted);
 
-        /** Looks at a group anew: its agents say something else. */
+        /** Enqueues a group for reconciliation because its agents report a change. */
         void enqueue(Declaration group);
     }
 
@@ -55,88 +55,89 @@ public final class AgentSyncHandler implements HttpHandler {
     private final Function<String, Optional<String>> authenticator;
 
     /**
-     * @param leader empty while this replica stands by
-     * @param nodes the node of the agent that has a token; empty for anybody else
+     * @param leader supplies empty while this replica is a standby
+     * @param authenticator maps a bearer token to the node of its agent, or to empty if it is not an agent's token
      */
-    public AgentSyncHandler(Supplier<Optional<Leader>> leader, Function<String, Optional<String>> nodes) {
+    public AgentSyncHandler(Supplier<Optional<Leader>> leader, Function<String, Optional<String>> authenticator) {
         this.leader = leader;
-        this.authenticator = nodes;
+        this.authenticator = authenticator;
     }
 
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             var body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
-            var leads = leader.get();
-            if (leads.isEmpty()) {
-                send(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "stands by: ask another replica");
+            var currentLeader = leader.get();
+            if (currentLeader.isEmpty()) {
+                send(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "This operator replica is a standby and does not serve agents. Retry with the leader.");
                 return;
             }
             var node = Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
                     .filter(a -> a.startsWith(BEARER)).map(a -> a.substring(BEARER.length())).flatMap(authenticator);
             if (node.isEmpty()) {
-                send(exchange, HttpURLConnection.HTTP_UNAUTHORIZED, "the token is not that of an agent on a node");
+                send(exchange, HttpURLConnection.HTTP_UNAUTHORIZED, "The request is rejected because its bearer token could not be verified as that of a quorate-agent pod on a node.");
             } else if (body.length > MAX_BODY_BYTES) {
-                send(exchange, HttpURLConnection.HTTP_ENTITY_TOO_LARGE, "larger than " + MAX_BODY_BYTES + " bytes");
+                send(exchange, HttpURLConnection.HTTP_ENTITY_TOO_LARGE, "The request is rejected because its body is larger than " + MAX_BODY_BYTES + " bytes.");
             } else {
-                sync(exchange, leads.get(), node.get(), new String(body, StandardCharsets.UTF_8));
+                sync(exchange, currentLeader.get(), node.get(), new String(body, StandardCharsets.UTF_8));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private static void sync(HttpExchange exchange, Leader leader, String node, String question)
+    private static void sync(HttpExchange exchange, Leader leader, String node, String body)
             throws IOException, InterruptedException {
-        SyncRequest report;
+        SyncRequest request;
         try {
-            report = SyncRequest.read(question);
-            var refusal = accept(leader, node, report);
-            if (refusal.isPresent()) {
-                send(exchange, HttpURLConnection.HTTP_CONFLICT, refusal.get());
+            request = SyncRequest.read(body);
+            var rejection = accept(leader, node, request);
+            if (rejection.isPresent()) {
+                send(exchange, HttpURLConnection.HTTP_CONFLICT, rejection.get());
                 return;
             }
         } catch (IllegalArgumentException e) {
-            send(exchange, HttpURLConnection.HTTP_BAD_REQUEST, "no report of an agent: " + e.getMessage());
+            send(exchange, HttpURLConnection.HTTP_BAD_REQUEST, "The request is rejected because its body is not a valid sync request: " + e.getMessage());
             return;
         }
         send(exchange, HttpURLConnection.HTTP_OK,
-                Json.write(awaitResponse(leader, node, report, exchange.getLocalAddress(), POLL_TIMEOUT)));
+                Json.write(awaitResponse(leader, node, request, exchange.getLocalAddress(), POLL_TIMEOUT)));
     }
 
     /**
-     * Groups of which a node's agent says something new are looked at.
+     * Records an agent's request, and enqueues the groups whose observations have changed.
      *
-     * @return why this agent is not heard, and is to be told nothing
+     * @return the reason for rejecting the request, if another agent with the same node name takes precedence
      */
-    public static Optional<String> accept(Leader leader, String node, SyncRequest report) {
-        var clash = leader.registry().checkDuplicate(node, report);
-        var refusal = clash.filter(c -> !c.preferred()).map(DuplicateNodeDetector.Duplicate::message);
-        if (refusal.isEmpty()) {
-            leader.registry().recordSync(node, clash.map(c -> report.withError(c.message())).orElse(report))
+    public static Optional<String> accept(Leader leader, String node, SyncRequest request) {
+        var duplicate = leader.registry().checkDuplicate(node, request);
+        var rejection = duplicate.filter(c -> !c.preferred()).map(DuplicateNodeDetector.Duplicate::message);
+        if (rejection.isEmpty()) {
+            leader.registry().recordSync(node, duplicate.map(c -> request.withError(c.message())).orElse(request))
                     .forEach(leader::enqueue);
-            leader.onAgentSync(report.knownVersion().isEmpty());
+            leader.onAgentSync(request.knownVersion().isEmpty());
         }
-        return refusal;
+        return rejection;
     }
 
     /**
-     * What an agent is to know, once that is something else than what it knows, or after a while.
+     * Waits until the node's assignments differ from the version that the agent knows, or for at most {@code maxWait},
+     * and builds the response.
      *
-     * @param here where it was asked
+     * @param localAddress the address at which this replica received the request
      */
-    public static SyncResponse awaitResponse(Leader leader, String node, SyncRequest report, InetSocketAddress here,
-            Duration patience) throws InterruptedException {
-        var told = leader.registry().await(node, report.knownVersion(), patience);
-        var untold = report.groups().stream().filter(g -> !told.assignments().containsKey(g.uid())).toList();
-        return SyncResponse.of(here, told.version(), told.assignments().values(),
-                // A node that votes on an epoch goes on to do so until there is a later one.
-                uids(untold, g -> leader.registry().epoch(g.uid()).orElse(0) > g.epoch()),
-                uids(untold, g -> leader.registry().epoch(g.uid()).isEmpty() && leader.isDeleted(g.name(), g.uid())));
+    public static SyncResponse awaitResponse(Leader leader, String node, SyncRequest request, InetSocketAddress localAddress,
+            Duration maxWait) throws InterruptedException {
+        var snapshot = leader.registry().await(node, request.knownVersion(), maxWait);
+        var unassigned = request.groups().stream().filter(g -> !snapshot.assignments().containsKey(g.uid())).toList();
+        return SyncResponse.of(localAddress, snapshot.version(), snapshot.assignments().values(),
+                // A node must keep its vote for an epoch until a higher epoch exists. Otherwise it could vote twice.
+                uids(unassigned, g -> leader.registry().epoch(g.uid()).orElse(0) > g.epoch()),
+                uids(unassigned, g -> leader.registry().epoch(g.uid()).isEmpty() && leader.isDeleted(g.name(), g.uid())));
     }
 
-    private static List<String> uids(List<SyncRequest.GroupState> groups, Predicate<SyncRequest.GroupState> which) {
-        return groups.stream().filter(which).map(SyncRequest.GroupState::uid).toList();
+    private static List<String> uids(List<SyncRequest.GroupState> groups, Predicate<SyncRequest.GroupState> condition) {
+        return groups.stream().filter(condition).map(SyncRequest.GroupState::uid).toList();
     }
 
     private static void send(HttpExchange exchange, int code, String text) throws IOException {

@@ -16,11 +16,14 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Knows agents by their tokens. The API server vouches for each token, once an hour. */
+/**
+ * Authenticates agents by their ServiceAccount tokens. Each token is verified with a TokenReview, and a successful
+ * result is cached for an hour under the token's SHA-256 hash.
+ */
 public final class AgentTokens {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentTokens.class);
-    /** As the chart has it. */
+    /** The audience and the ServiceAccount must match the chart's DaemonSet. */
     private static final String AUDIENCE = "quorate";
     private static final String SERVICE_ACCOUNT = "quorate-agent";
     private static final String NODE_NAME_EXTRA = "authentication.kubernetes.io/node-name";
@@ -33,22 +36,25 @@ public final class AgentTokens {
     private final Clock clock;
     private final Map<String, CacheEntry> cache = new HashMap<>();
 
-    /** @param namespace the operator's own, where the agents are, too */
+    /** @param namespace the namespace of the operator and its agents */
     public AgentTokens(AgentApi api, String namespace, Clock clock) {
         this.api = api;
         agentUser = "system:serviceaccount:" + namespace + ":" + SERVICE_ACCOUNT;
         this.clock = clock;
     }
 
-    /** The node of the agent that has a token; empty for anybody else. One after the other: a flood of wrong ones stays here. */
+    /**
+     * Returns the node of the agent that owns the token, or empty if the token cannot be verified as an agent's. The
+     * method is synchronized so that a flood of invalid tokens causes only one TokenReview at a time.
+     */
     public synchronized Optional<String> authenticate(String token) {
         var now = clock.instant();
         var hash = hash(token);
-        var there = cache.get(hash);
-        if (there != null && there.expiresAt().isAfter(now)) {
-            return Optional.of(there.node());
+        var cached = cache.get(hash);
+        if (cached != null && cached.expiresAt().isAfter(now)) {
+            return Optional.of(cached.node());
         }
-        cache.values().removeIf(k -> !k.expiresAt().isAfter(now));
+        cache.values().removeIf(entry -> !entry.expiresAt().isAfter(now));
         var node = review(token);
         node.ifPresent(n -> cache.put(hash, new CacheEntry(n, now.plus(CACHE_TTL))));
         return node;
@@ -57,13 +63,13 @@ public final class AgentTokens {
     private Optional<String> review(String token) {
         try {
             var status = api.review(token, AUDIENCE);
-            var who = Optional.ofNullable(status.getUser()).filter(_ -> Boolean.TRUE.equals(status.getAuthenticated()))
-                    // One that knows no audiences would let all tokens pass.
+            var verifiedUser = Optional.ofNullable(status.getUser()).filter(_ -> Boolean.TRUE.equals(status.getAuthenticated()))
+                    // An authenticator that ignores audiences would accept tokens that were issued for other services.
                     .filter(_ -> status.getAudiences().contains(AUDIENCE)).filter(u -> agentUser.equals(u.getUsername()));
-            return who.map(u -> Optional.ofNullable(u.getExtra()).orElse(Map.of()).getOrDefault(NODE_NAME_EXTRA, List.of()))
+            return verifiedUser.map(u -> Optional.ofNullable(u.getExtra()).orElse(Map.of()).getOrDefault(NODE_NAME_EXTRA, List.of()))
                     .filter(nodes -> nodes.size() == 1).map(List::getFirst);
         } catch (ApiException e) {
-            LOG.warn("whose token is this? An agent asks again: {}", e.getMessage());
+            LOG.warn("Cannot verify an agent's token with a TokenReview; the request is rejected and the agent will retry: {}", e.getMessage());
             return Optional.empty();
         }
     }

@@ -24,63 +24,69 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the agents of a group's nodes are told of it: whose votes there are, and where it is to run. It runs by votes only where the
- * nodes themselves can tell which of them is cut off; else as it would without agents.
+ * Computes the {@link Assignment} of each of a group's nodes: which nodes vote, and which node runs the group. A group
+ * uses votes only if a majority of its nodes can decide which side of a partition continues. Otherwise it runs as it
+ * would without agents.
  */
 public final class AssignmentPlanner {
 
     private AssignmentPlanner() {}
 
-    /** A node's agent, as it was heard last. */
+    /** The identity and UDP address that an agent last reported. */
     public record Agent(Member member, InetSocketAddress address) {
 
-        static Agent of(String node, SyncRequest report) {
-            return new Agent(new Member(node, report.number()),
-                    new InetSocketAddress(InetAddress.ofLiteral(report.address()), report.port()));
+        static Agent of(String node, SyncRequest request) {
+            return new Agent(new Member(node, request.number()),
+                    new InetSocketAddress(InetAddress.ofLiteral(request.address()), request.port()));
         }
     }
 
     /**
-     * By node; nothing for nodes without an agent.
+     * Returns the assignments by node name. A node without a known agent gets none.
      *
-     * @param key that only the group's owners have
-     * @param agents by node
-     * @param before by which licence the group was to run last: as long as the epoch is the same, nobody else gets a vote
-     * @param terms empty if groups are to run without votes
-     * @param sealed up to which epoch nobody is to run the group any more, or 0
+     * @param key the group's HMAC key
+     * @param agents the known agents, by node name
+     * @param previous the group's latest voting config. It is kept for as long as the epoch is the same
+     * @param timing empty if all groups are to run without votes
+     * @param epochToSeal the epoch up to which the voters are asked to seal, or 0
      */
     public static Map<String, Assignment> of(Declaration declared, GroupRecord record, String key,
             Map<String, Agent> agents,
-            Optional<VotingConfig> before, Optional<LeaseTiming> terms, long sealed) {
-        var runs = record.claim().filter(c -> isRunning(record, c));
+            Optional<VotingConfig> previous, Optional<LeaseTiming> timing, long epochToSeal) {
+        var runningClaim = record.claim().filter(c -> isRunning(record, c));
         var withdrawn = record.withoutVotes();
-        var licence = runs.filter(_ -> !withdrawn).flatMap(_ -> terms)
-                .flatMap(t -> before.filter(l -> l.epoch() == record.epoch())
-                        .or(() -> freshConfig(declared, record, agents, before, t)));
-        // Who votes goes on to do so though it is an owner no more, until the active node has others' votes.
+        var config = runningClaim.filter(_ -> !withdrawn).flatMap(_ -> timing)
+                .flatMap(t -> previous.filter(cfg -> cfg.epoch() == record.epoch())
+                        .or(() -> freshConfig(declared, record, agents, previous, t)));
+        // A voter that is no longer an owner keeps voting until the active node holds a lease from the new voters.
         var nodes = new TreeSet<>(record.owners());
-        licence.stream()
-                .flatMap(l -> Stream.concat(Stream.of(l), record.mandate().flatMap(VotingRecord::config).stream()))
-                .flatMap(l -> l.voters().stream()).map(Member::node).forEach(nodes::add);
-        runs.map(Claim::node).ifPresent(nodes::add);
+        config.stream()
+                .flatMap(cfg -> Stream.concat(Stream.of(cfg), record.mandate().flatMap(VotingRecord::config).stream()))
+                .flatMap(cfg -> cfg.voters().stream()).map(Member::node).forEach(nodes::add);
+        runningClaim.map(Claim::node).ifPresent(nodes::add);
         nodes.retainAll(agents.keySet());
-        var settled = settledEpochs(record);
+        var settledEpochs = settledEpochs(record);
         var addresses = nodes.stream().map(agents::get).collect(Collectors.toMap(Agent::member, Agent::address));
         return nodes.stream().collect(Collectors.toMap(n -> n, n -> {
-            var here = runs.filter(c -> c.node().equals(n));
+            var localClaim = runningClaim.filter(c -> c.node().equals(n));
             return new Assignment(declared.uid(), declared.namespace() + "/" + declared.name(), key, addresses,
-                    record.epoch(), here.flatMap(_ -> licence), withdrawn, sealed, settled,
-                    here.map(c -> admittedPods(record, c)).orElse(Set.of()));
+                    record.epoch(), localClaim.flatMap(_ -> config), withdrawn, epochToSeal, settledEpochs,
+                    localClaim.map(c -> admittedPods(record, c)).orElse(Set.of()));
         }));
     }
 
-    /** What was let through runs until it has stopped, also where the claim is released: it may take its time for that. */
+    /**
+     * Returns whether the claim still needs a lease. A released claim does until its pods have finished terminating.
+     */
     private static boolean isRunning(GroupRecord record, Claim claim) {
         return claim.epoch() == record.epoch()
                 && (claim.state() == Claim.State.HELD || !admittedPods(record, claim).isEmpty());
     }
 
-    /** Who had votes for good may never come back to return them. */
+    /**
+     * Returns the earlier epochs whose node has no instance left that may be running. Voters need them to end a
+     * permanent vote, whose holder may never return to release it.
+     */
     private static Map<Long, String> settledEpochs(GroupRecord record) {
         return record.history().stream().filter(d -> d.epoch() < record.epoch())
                 .filter(d -> record.unsettled(i -> i.node().equals(d.to())).isEmpty())
@@ -92,31 +98,35 @@ public final class AssignmentPlanner {
                 .map(Instance::podUid).collect(Collectors.toSet());
     }
 
-    /** By whose votes the group would run now if its epoch had just begun. */
+    /** Returns the config that the group would get if its epoch began now. */
     static Optional<VotingConfig> freshConfig(Declaration declared, GroupRecord record, Map<String, Agent> agents,
-            Optional<VotingConfig> before, LeaseTiming terms) {
-        return voters(declared, record, agents, before).map(v -> new VotingConfig(record.epoch(), v, terms));
+            Optional<VotingConfig> previous, LeaseTiming timing) {
+        return voters(declared, record, agents, previous).map(v -> new VotingConfig(record.epoch(), v, timing));
     }
 
-    /** Empty where not all owners have agents, or where the group is to run without votes. */
+    /** Returns the owners as members, or empty if one has no known agent or the group does not use votes. */
     private static Optional<List<Member>> voters(Declaration declared, GroupRecord record, Map<String, Agent> agents,
-            Optional<VotingConfig> before) {
-        // A lost node's agent may never have been heard by this operator: then it is who it was when it voted last.
+            Optional<VotingConfig> previous) {
+        // This operator may never have heard from the agent of a lost node. That node keeps its identity from earlier
+        // configs.
         var members = new HashMap<String, Member>();
-        Stream.concat(record.mandate().flatMap(VotingRecord::config).stream(), before.stream())
-                .flatMap(l -> l.voters().stream()).forEach(v -> members.put(v.node(), v));
+        Stream.concat(record.mandate().flatMap(VotingRecord::config).stream(), previous.stream())
+                .flatMap(cfg -> cfg.voters().stream()).forEach(v -> members.put(v.node(), v));
         agents.forEach((node, agent) -> members.put(node, agent.member()));
         return usesVotes(declared, record) && members.keySet().containsAll(record.owners())
                 ? Optional.of(record.owners().stream().map(members::get).toList())
                 : Optional.empty();
     }
 
-    /** Whether a group is to run by votes at all: not if it may run on without most of its nodes. */
+    /**
+     * Returns whether the group's spec allows votes. It does not if the group may keep running without a majority of
+     * its nodes.
+     */
     static boolean usesVotes(Declaration declared, GroupRecord record) {
         var quorum = declared.quorum();
-        // With the control plane as witness half of them are enough, and it votes with no node.
-        var half = quorum.witness() && record.owners().size() % 2 == 0;
-        return record.owners().size() >= VotingConfig.MIN_VOTERS && !half
+        // With the control plane as witness, half of the nodes are a quorum, but the witness has no vote in the lease.
+        var halfSuffices = quorum.witness() && record.owners().size() % 2 == 0;
+        return record.owners().size() >= VotingConfig.MIN_VOTERS && !halfSuffices
                 && quorum.rule() == QuorumPolicy.Rule.MAJORITY && quorum.onLoss() == QuorumPolicy.OnLoss.SUSPEND;
     }
 }

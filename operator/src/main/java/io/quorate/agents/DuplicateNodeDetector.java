@@ -9,29 +9,38 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Finds two machines that live under one node's name. The one that runs a group speaks for the node, or else the one that was there
- * first: if they took turns, each question would give its groups other voters.
- * A new agent counts at once, as most replace one that never asks again.
+ * Detects two machines whose agents sync under the same node name. The agent that runs a group's pod represents the
+ * node, or else the one that synced first. If the two alternated, every sync would change the voters of the node's
+ * groups.
+ *
+ * <p>A new agent is accepted immediately, because it usually replaces one that never syncs again. Two agents count as
+ * duplicates only once their syncs interleave.
  */
 final class DuplicateNodeDetector {
 
     private static final Comparator<Presence> PRECEDENCE = Comparator.comparing((Presence p) -> !p.runsPods())
             .thenComparing(Presence::since);
 
-    /** @param since when it began to ask without a break */
+    /**
+     * An agent that has synced recently.
+     *
+     * @param since the start of its current, uninterrupted series of syncs
+     */
     private record Presence(String address, boolean runsPods, Duration since, Duration lastSync) {
 
         boolean overlaps(Presence other) { return lastSync.compareTo(other.since) > 0 && other.lastSync.compareTo(since) >= 0; }
     }
 
     /**
-     * @param preferred whether the one that asks speaks for the node
-     * @param message who they are, and what would help
+     * A conflict between two agents.
+     *
+     * @param preferred whether the agent that is syncing represents the node
+     * @param message names both machines and the remedy, for users
      */
     record Duplicate(boolean preferred, String message) {}
 
     private final Supplier<Duration> clock;
-    /** By node, who has asked lately. */
+    /** The agents that have synced recently, by node name. */
     private final Map<String, Map<Member, Presence>> recentAgents = new HashMap<>();
 
     DuplicateNodeDetector(Supplier<Duration> clock) {
@@ -39,19 +48,18 @@ final class DuplicateNodeDetector {
     }
 
     /**
-     * Empty unless another agent of that node is known to live at the same time.
+     * Records a sync, and returns the conflict if another agent with the same node name is alive at the same time.
      *
-     * @param runs whether it has started a pod of a group
+     * @param runsPods whether the agent has started a pod of a group
      */
-    Optional<Duplicate> recordSync(Member agent, String address, boolean runs) {
+    Optional<Duplicate> recordSync(Member agent, String address, boolean runsPods) {
         var now = clock.get();
-        var all = recentAgents.computeIfAbsent(agent.node(), _ -> new HashMap<>());
-        all.values().removeIf(p -> now.minus(p.lastSync()).compareTo(PeerConnectivity.SYNC_TIMEOUT) >= 0);
-        var own = new Presence(address, runs, Optional.ofNullable(all.remove(agent)).map(Presence::since).orElse(now),
+        var agents = recentAgents.computeIfAbsent(agent.node(), _ -> new HashMap<>());
+        agents.values().removeIf(p -> now.minus(p.lastSync()).compareTo(PeerConnectivity.SYNC_TIMEOUT) >= 0);
+        var own = new Presence(address, runsPods, Optional.ofNullable(agents.remove(agent)).map(Presence::since).orElse(now),
                 now);
-        var other = all.values().stream().filter(p -> p.overlaps(own)).min(PRECEDENCE);
-        all.put(agent, own);
-        return other.map(o -> new Duplicate(PRECEDENCE.compare(own, o) <= 0, "the machines " + address + " and " + o.address()
-                + " are both called " + agent.node() + "; switch one off, or give it another name"));
+        var other = agents.values().stream().filter(p -> p.overlaps(own)).min(PRECEDENCE);
+        agents.put(agent, own);
+        return other.map(o -> new Duplicate(PRECEDENCE.compare(own, o) <= 0, "The machines " + address + " and " + o.address() + " both use the node name " + agent.node() + ". No pod that needs votes starts on this node until you power off or rename one of them"));
     }
 }

@@ -7,14 +7,14 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** What one node's agent is to know now. The agent waits here until that has changed. */
+/** Holds the current assignments of one node. The long poll of the node's agent blocks here until they change. */
 final class LongPollSlot {
 
     /**
-     * All that there is.
+     * All assignments of the node at one moment.
      *
-     * @param version another one each time, also of another operator
-     * @param assignments by group
+     * @param version differs after every change, and between operator processes
+     * @param assignments the assignments by group UID
      */
     record Snapshot(String version, Map<String, Assignment> assignments) {}
 
@@ -25,15 +25,15 @@ final class LongPollSlot {
     private long version;
     private long wakeCount;
 
-    /** @param operator that no other operator's process has */
-    LongPollSlot(String operator) {
-        this.instanceId = operator;
+    /** @param instanceId unique to this operator process */
+    LongPollSlot(String instanceId) {
+        this.instanceId = instanceId;
     }
 
-    void put(Assignment duty) {
+    void put(Assignment assignment) {
         lock.lock();
         try {
-            if (!duty.equals(assignments.put(duty.groupUid(), duty))) {
+            if (!assignment.equals(assignments.put(assignment.groupUid(), assignment))) {
                 advanceVersion();
             }
         } finally {
@@ -41,10 +41,10 @@ final class LongPollSlot {
         }
     }
 
-    void remove(String group) {
+    void remove(String groupUid) {
         lock.lock();
         try {
-            if (assignments.remove(group) != null) {
+            if (assignments.remove(groupUid) != null) {
                 advanceVersion();
             }
         } finally {
@@ -57,7 +57,7 @@ final class LongPollSlot {
         changed.signalAll();
     }
 
-    /** Who waits now waits no longer. */
+    /** Ends the long polls that are waiting now, so that the agent syncs again at once. */
     void wake() {
         lock.lock();
         try {
@@ -68,14 +68,14 @@ final class LongPollSlot {
         }
     }
 
-    /** Waits until there is something else than what is known, but not for ever. */
-    Snapshot await(String known, Duration patience) throws InterruptedException {
+    /** Blocks until the version differs from the known one, {@link #wake} is called, or {@code maxWait} has passed. */
+    Snapshot await(String knownVersion, Duration maxWait) throws InterruptedException {
         lock.lock();
         try {
-            var left = patience.toNanos();
-            var before = wakeCount;
-            while (versionTag().equals(known) && before == wakeCount && left > 0) {
-                left = changed.awaitNanos(left);
+            var remainingNanos = maxWait.toNanos();
+            var wakeCountAtStart = wakeCount;
+            while (versionTag().equals(knownVersion) && wakeCountAtStart == wakeCount && remainingNanos > 0) {
+                remainingNanos = changed.awaitNanos(remainingNanos);
             }
             return new Snapshot(versionTag(), Map.copyOf(assignments));
         } finally {

@@ -10,39 +10,49 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Finds groups whose nodes all answer the operator, but not each other: a firewall between them must not halt what is healthy. Such
- * a group goes on without votes until its next epoch.
+ * Detects groups whose agents all reach the operator but not each other, for example because a firewall blocks their
+ * UDP port. A healthy group must not self-fence for that reason, so its votes are withdrawn for the current epoch. They
+ * are tried again under a new epoch after an exponential backoff.
+ *
+ * <p>Not thread-safe: {@link AgentRegistry} guards it.
  */
 final class PeerConnectivity {
 
-    /** An agent asks again after 20 s at the latest. */
+    /** An agent counts as connected for this long after a sync. Its long poll lasts at most 20 s. */
     static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
-    /** Agents look for another operator each second. */
+    /** The time that agents get to find a new leader. They retry every second. */
     private static final Duration STARTUP_GRACE = Duration.ofSeconds(10);
 
-    /** What an agent asks its voters again after; while a group is in doubt, the operator hears them as often. */
+    /**
+     * The interval of the agents' vote requests. During a suspected partition, the group's agents also sync this often.
+     */
     private static final Duration VOTE_ROUND = Duration.ofSeconds(1);
 
+    /** The initial backoff for a group that could not obtain a lease. */
     private static final Duration LONG_BACKOFF = Duration.ofMinutes(10);
+    /** The initial backoff for a group that had a lease and lost contact with its voters. */
     private static final Duration SHORT_BACKOFF = Duration.ofMinutes(1);
     private static final Duration MAX_BACKOFF = Duration.ofHours(10);
 
     private final Supplier<Duration> clock;
     private final Duration startedAt;
     private final Map<Member, Duration> lastSync = new HashMap<>();
-    /** By the uids of groups whose node has no votes though enough others are there, since when that is so. */
+    /** Since when the active node has had no lease although a majority could vote for it, by group UID. */
     private final Map<String, Duration> leaselessSince = new HashMap<>();
-    /** By uid, groups that still had votes when their node did not reach the others any more. */
+    /**
+     * The suspected partitions, by group UID: the active node had a lease, and then lost it or stopped reaching a
+     * majority.
+     */
     private final Map<String, Partition> partitions = new HashMap<>();
-    /** By uid, since when enough votes are free. */
+    /** Since when enough votes have been free to seal the epoch, by group UID. */
     private final Map<String, Duration> freeSince = new HashMap<>();
-    /** By uid, since when votes do not count, and under which epoch. */
+    /** The latest withdrawal of votes, by group UID. */
     private final Map<String, Withdrawal> withdrawals = new HashMap<>();
 
-    /** @param backoff before they are tried again */
+    /** @param backoff how long to wait before votes are tried again */
     private record Withdrawal(long epoch, Duration since, Duration backoff) {}
 
-    /** @param majoritySyncedAt when enough of its voters had been heard since then */
+    /** @param majoritySyncedAt when a majority of the voters had synced with the operator since the partition began */
     private record Partition(VotingConfig config, Duration since, Optional<Duration> majoritySyncedAt) {}
 
     PeerConnectivity(Supplier<Duration> clock) {
@@ -52,20 +62,19 @@ final class PeerConnectivity {
 
     void recordSync(Member agent) { lastSync.put(agent, clock.get()); }
 
-    /** Whether one has asked after another. */
+    /** Returns whether the first agent's latest sync is more recent than the second's. */
     boolean syncedAfter(Member one, Member other) {
         return lastSync.getOrDefault(one, Duration.ZERO).compareTo(lastSync.getOrDefault(other, Duration.ZERO)) > 0;
     }
 
-    /** Whether all agents that can have found this operator by now. */
+    /** Returns whether every working agent has had time to find this operator. */
     boolean isStartupOver() {
         return startupRemaining().isZero();
     }
 
-    /** For how long it is not. */
     Duration startupRemaining() {
-        var left = startedAt.plus(STARTUP_GRACE).minus(clock.get());
-        return left.isNegative() ? Duration.ZERO : left;
+        var remaining = startedAt.plus(STARTUP_GRACE).minus(clock.get());
+        return remaining.isNegative() ? Duration.ZERO : remaining;
     }
 
     boolean syncedRecently(Member agent) {
@@ -73,84 +82,89 @@ final class PeerConnectivity {
     }
 
     /**
-     * A group's node says whether it reaches most others. If it does not, its votes still count for some seconds. If the operator
-     * hears enough of them in that time, and a round later this node still does not, it goes on without a halt.
+     * Handles the active node's report on whether it reaches a majority. After it loses contact, its lease lasts a few
+     * more seconds. If a majority of the voters syncs with the operator, and one round later the node still cannot
+     * reach them, votes are withdrawn. That usually happens before the lease expires, so the cgroups are not frozen.
      *
-     * @param held whether it has votes
-     * @param before whether it had some when it was heard last
-     * @return whether all of them are to ask anew at once: it has just begun
+     * @param leaseHeld whether the node has a valid lease
+     * @param heldBefore whether it had one at its previous sync
+     * @return whether a suspected partition has just begun, in which case all voters should sync at once
      */
-    boolean trackPartition(String uid, VotingConfig licence, boolean held, boolean before, boolean reaches) {
+    boolean trackPartition(String uid, VotingConfig config, boolean leaseHeld, boolean heldBefore, boolean reachesMajority) {
         var now = clock.get();
-        var known = Optional.ofNullable(partitions.get(uid)).filter(c -> c.config().equals(licence));
-        var begins = known.isEmpty() && (held || before);
-        if (held && reaches || known.isEmpty() && !begins || !areVotesEnabled(uid, licence.epoch())) {
+        var partition = Optional.ofNullable(partitions.get(uid)).filter(c -> c.config().equals(config));
+        var begins = partition.isEmpty() && (leaseHeld || heldBefore);
+        if (leaseHeld && reachesMajority || partition.isEmpty() && !begins || !areVotesEnabled(uid, config.epoch())) {
             partitions.remove(uid);
             return false;
         }
-        var since = known.map(Partition::since).orElse(now);
-        var there = known.flatMap(Partition::majoritySyncedAt).or(() -> Optional.of(now).filter(_ -> licence.isMajority(licence.voters()
+        var since = partition.map(Partition::since).orElse(now);
+        var majoritySyncedAt = partition.flatMap(Partition::majoritySyncedAt).or(() -> Optional.of(now).filter(_ -> config.isMajority(config.voters()
                 .stream().filter(v -> lastSync.getOrDefault(v, Duration.ZERO).compareTo(since) >= 0).toList())));
-        partitions.put(uid, new Partition(licence, since, there));
-        if (!reaches && there.filter(t -> now.minus(t).compareTo(VOTE_ROUND) >= 0).isPresent()) {
+        partitions.put(uid, new Partition(config, since, majoritySyncedAt));
+        if (!reachesMajority && majoritySyncedAt.filter(t -> now.minus(t).compareTo(VOTE_ROUND) >= 0).isPresent()) {
             partitions.remove(uid);
-            withdraw(uid, licence, SHORT_BACKOFF);
+            withdraw(uid, config, SHORT_BACKOFF);
         }
         return begins;
     }
 
-    /** How long an agent is to wait for news before it asks again. */
-    Duration pollTimeout(String node, Duration usual) {
+    /** Returns the long poll timeout for a node: one round while it votes in a group with a suspected partition. */
+    Duration pollTimeout(String node, Duration defaultTimeout) {
         partitions.values().removeIf(c -> clock.get().minus(c.since()).compareTo(SYNC_TIMEOUT) >= 0);
         return partitions.values().stream().flatMap(c -> c.config().voters().stream()).anyMatch(v -> v.node().equals(node))
-                && usual.compareTo(VOTE_ROUND) > 0 ? VOTE_ROUND : usual;
+                && defaultTimeout.compareTo(VOTE_ROUND) > 0 ? VOTE_ROUND : defaultTimeout;
     }
 
     /**
-     * A group's node says whether it has the votes that it is to run it by.
+     * Handles the active node's report on whether it has the lease. Votes are withdrawn if the node stays without a
+     * lease although a majority of the voters is connected to the operator and could vote for it.
      *
-     * @param willing whose votes are free, or its own already
+     * @param isVoteAvailable whether a voter's vote is free or already granted to the active node
      */
-    void trackMissingLease(String uid, VotingConfig licence, boolean held, Predicate<Member> willing) {
+    void trackMissingLease(String uid, VotingConfig config, boolean leaseHeld, Predicate<Member> isVoteAvailable) {
         var now = clock.get();
-        var there = licence.voters().stream().filter(this::syncedRecently).filter(willing).toList();
-        if (held || !licence.isMajority(there) || !areVotesEnabled(uid, licence.epoch())) {
+        var available = config.voters().stream().filter(this::syncedRecently).filter(isVoteAvailable).toList();
+        if (leaseHeld || !config.isMajority(available) || !areVotesEnabled(uid, config.epoch())) {
             leaselessSince.remove(uid);
             return;
         }
-        // After a start voters say nothing for as long as what they granted before may count.
-        var patience = licence.timing().lock().multipliedBy(2).plusSeconds(20);
-        if (now.minus(leaselessSince.computeIfAbsent(uid, _ -> now)).compareTo(patience) >= 0) {
-            withdraw(uid, licence, LONG_BACKOFF);
+        // The timeout allows for restarted voters, which refuse a new holder for a full lock time.
+        var timeout = config.timing().lock().multipliedBy(2).plusSeconds(20);
+        if (now.minus(leaselessSince.computeIfAbsent(uid, _ -> now)).compareTo(timeout) >= 0) {
+            withdraw(uid, config, LONG_BACKOFF);
         }
     }
 
-    /** The more often it happens, the longer it lasts, unless all was well for long. */
-    private void withdraw(String uid, VotingConfig licence, Duration rest) {
+    /** Withdraws the votes. The backoff doubles if the previous withdrawal was recent, and is reset otherwise. */
+    private void withdraw(String uid, VotingConfig config, Duration backoff) {
         var now = clock.get();
-        withdrawals.merge(uid, new Withdrawal(licence.epoch(), now, rest), (before, next) -> {
-            var twice = before.backoff().multipliedBy(2);
-            return now.minus(before.since()).compareTo(twice) >= 0
+        withdrawals.merge(uid, new Withdrawal(config.epoch(), now, backoff), (before, next) -> {
+            var doubled = before.backoff().multipliedBy(2);
+            return now.minus(before.since()).compareTo(doubled) >= 0
                     ? next
-                    : new Withdrawal(next.epoch(), now, twice.compareTo(MAX_BACKOFF) < 0 ? twice : MAX_BACKOFF);
+                    : new Withdrawal(next.epoch(), now, doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF);
         });
     }
 
-    /** For how long nobody has had the votes for a licence that are free now: what was granted last has run out first. */
-    Duration votesFreeFor(String uid, Optional<VotingConfig> free) {
-        if (free.isEmpty()) {
+    /**
+     * Returns how long no node has renewed the votes of a sealable config, or zero if there is none. A vote becomes
+     * free one lock time after its last grant, so that time is included.
+     */
+    Duration votesFreeFor(String uid, Optional<VotingConfig> sealable) {
+        if (sealable.isEmpty()) {
             freeSince.remove(uid);
             return Duration.ZERO;
         }
-        return clock.get().minus(freeSince.computeIfAbsent(uid, _ -> clock.get())).plus(free.get().timing().lock());
+        return clock.get().minus(freeSince.computeIfAbsent(uid, _ -> clock.get())).plus(sealable.get().timing().lock());
     }
 
-    /** Whether the votes of a group's nodes are to count under an epoch. */
+    /** Returns false if this operator has withdrawn the group's votes for the epoch. */
     boolean areVotesEnabled(String uid, long epoch) {
         return Optional.ofNullable(withdrawals.get(uid)).filter(w -> w.epoch() == epoch).isEmpty();
     }
 
-    /** Whether votes may be tried again: what kept them away before may still do so. */
+    /** Returns whether votes may be tried again after a withdrawal. */
     boolean isBackoffOver(String uid) {
         return Optional.ofNullable(withdrawals.get(uid)).filter(w -> clock.get().minus(w.since()).compareTo(w.backoff()) < 0)
                 .isEmpty();

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What agents and groups have to do with each other, while this operator leads. */
+/** Connects the agents' endpoint to the reconcilers and the API server while this replica is the leader. */
 public final class AgentCoordinator implements AgentSyncHandler.Leader {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentCoordinator.class);
@@ -28,8 +28,8 @@ public final class AgentCoordinator implements AgentSyncHandler.Leader {
     private final AtomicBoolean annotationPending = new AtomicBoolean(true);
     private final AtomicLong lastAttempt = new AtomicLong(System.nanoTime() - RETRY_INTERVAL.toNanos() - 1);
 
-    public AgentCoordinator(AgentRegistry book, Wakeups wakeups, KubernetesApi api) {
-        this.registry = book;
+    public AgentCoordinator(AgentRegistry registry, Wakeups wakeups, KubernetesApi api) {
+        this.registry = registry;
         this.wakeups = wakeups;
         this.api = api;
     }
@@ -37,26 +37,29 @@ public final class AgentCoordinator implements AgentSyncHandler.Leader {
     @Override
     public AgentRegistry registry() { return registry; }
 
-    /** Once, and again when agents have begun anew: then the driver may be another one, too. */
+    /**
+     * Annotates the chart's CSIDriver to record that agents are running, which makes admission add the agent's volume
+     * to new pods. This is repeated whenever an agent starts, because the CSIDriver may have been reinstalled too.
+     */
     @Override
-    public void onAgentSync(boolean begins) {
-        if (begins) {
+    public void onAgentSync(boolean agentStarted) {
+        if (agentStarted) {
             annotationPending.set(true);
         }
         var now = System.nanoTime();
-        var before = lastAttempt.get();
-        if (annotationPending.get() && now - before > RETRY_INTERVAL.toNanos() && lastAttempt.compareAndSet(before, now)) {
+        var previousAttempt = lastAttempt.get();
+        if (annotationPending.get() && now - previousAttempt > RETRY_INTERVAL.toNanos() && lastAttempt.compareAndSet(previousAttempt, now)) {
             annotationPending.set(false);
             try {
                 AgentCsiDriver.enable(api);
             } catch (ApiException e) {
                 annotationPending.set(true);
-                LOG.warn("new pods do not wait for agents yet: {}", e.getMessage());
+                LOG.warn("Cannot annotate the CSIDriver quorate.io; new pods may run without votes until a retry at a later agent sync succeeds: {}", e.getMessage());
             }
         }
     }
 
-    /** What is listened to may be late: that nothing is there has to be asked. */
+    /** The informer cache may be stale, so a group that is missing from it is confirmed with a live read. */
     @Override
     public boolean isDeleted(String name, String uid) {
         var path = name.split("/", -1);
@@ -64,7 +67,7 @@ public final class AgentCoordinator implements AgentSyncHandler.Leader {
             return path.length == 2 && !hasUid(wakeups.group(path[0], path[1]), uid)
                     && !hasUid(api.group(path[0], path[1]), uid);
         } catch (ApiException e) {
-            LOG.debug("is {} gone? {}", name, e.getMessage());
+            LOG.debug("Cannot check whether group {} was deleted; its agents keep their state until a later sync: {}", name, e.getMessage());
             return false;
         }
     }

@@ -2,16 +2,21 @@ package io.quorate.serving;
 
 import java.util.function.Consumer;
 
-/** Who calls the replicas, and trusts those that it was told to. */
+/**
+ * The Kubernetes object from which the clients of a {@link TlsServer} read their CA bundle: the webhook configuration
+ * for the API server, or a ConfigMap for the agents.
+ */
 public interface CaBundleTarget {
 
     /**
-     * @param host by which they call
-     * @param pem whom they trust, as PEM; empty if nobody yet
-     * @param update has them trust others; fails if somebody else has told them something meanwhile
+     * The state of the object when it was read.
+     *
+     * @param host the name or IP address that the clients connect to
+     * @param pem the CA certificates that the clients trust; empty if there are none yet
+     * @param update replaces the certificates. It fails with a conflict if the object has changed since it was read
      */
     record CaBundle(String host, String pem, Consumer<String> update) {}
 
-    /** @throws IllegalStateException if the chart's objects are not there */
+    /** @throws IllegalStateException if the chart's object is missing */
     CaBundle read();
 }

@@ -35,15 +35,16 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * Signs the certificates of all replicas, and of nothing else.
+ * The self-signed CA that issues the server certificates of all operator replicas, and no others.
  *
- * @param certificates its own, and that of the one before, whose signatures are still in use when it begins
+ * @param certificates the current CA certificate, followed by the previous one if there is one. Server certificates
+ *     from the previous CA are still in use after a rotation
  */
 record CertificateAuthority(List<X509Certificate> certificates, PrivateKey key) {
 
     private static final Duration CA_VALIDITY = Duration.ofDays(730);
     private static final Duration SERVER_VALIDITY = Duration.ofDays(90);
-    /** Clocks of API servers may be behind. */
+    /** Certificates are backdated because the clocks of clients may be behind. */
     private static final Duration BACKDATE = Duration.ofDays(1);
     private static final X500Principal CA_NAME = new X500Principal("CN=quorate-gate");
 
@@ -51,26 +52,30 @@ record CertificateAuthority(List<X509Certificate> certificates, PrivateKey key) 
         certificates = List.copyOf(certificates);
     }
 
-    /** @param before those of the authority that it follows; none of the first */
-    static CertificateAuthority create(List<X509Certificate> before, Instant now) {
-        var pair = newKeyPair();
-        var own = sign(pair, pair.getPrivate(), CA_NAME, now, CA_VALIDITY, builder -> builder
+    /**
+     * Creates a CA with a new key.
+     *
+     * @param previous the certificates of the CA that it replaces; empty for the first CA
+     */
+    static CertificateAuthority create(List<X509Certificate> previous, Instant now) {
+        var keyPair = newKeyPair();
+        var certificate = sign(keyPair, keyPair.getPrivate(), CA_NAME, now, CA_VALIDITY, builder -> builder
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign)));
-        return new CertificateAuthority(Stream.concat(Stream.of(own), before.stream().limit(1)).toList(),
-                pair.getPrivate());
+        return new CertificateAuthority(Stream.concat(Stream.of(certificate), previous.stream().limit(1)).toList(),
+                keyPair.getPrivate());
     }
 
     /**
-     * As {@link #pem} and {@link #key} had it.
+     * Parses a CA from its {@link #pem} bundle and its PKCS #8 key.
      *
-     * @throws GeneralSecurityException if it is something else
+     * @throws GeneralSecurityException if either is malformed
      */
     static CertificateAuthority read(byte[] pem, byte[] key) throws GeneralSecurityException {
         var certificates = CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem))
                 .stream().map(X509Certificate.class::cast).toList();
         if (certificates.isEmpty()) {
-            throw new GeneralSecurityException("no certificate");
+            throw new GeneralSecurityException("The CA bundle contains no certificate");
         }
         return new CertificateAuthority(certificates,
                 KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key)));
@@ -78,7 +83,7 @@ record CertificateAuthority(List<X509Certificate> certificates, PrivateKey key) 
 
     X509Certificate current() { return certificates.getFirst(); }
 
-    /** What callers are to trust. */
+    /** Returns the CA bundle that clients must trust. */
     String pem() {
         return certificates.stream().map(CertificateAuthority::pem).collect(Collectors.joining());
     }
@@ -94,16 +99,16 @@ record CertificateAuthority(List<X509Certificate> certificates, PrivateKey key) 
         }
     }
 
-    /** For a server that is called by this name or IP address. */
+    /** Issues a server certificate, with a new key, for a DNS name or an IP address. */
     ServerCertificate issue(String host, Instant now) {
-        var pair = newKeyPair();
+        var keyPair = newKeyPair();
         var name = new GeneralName(host.matches("[0-9.]+|.*:.*") ? GeneralName.iPAddress : GeneralName.dNSName, host);
-        return new ServerCertificate(sign(pair, key, new X500Principal("CN=quorate-webhook"), now, SERVER_VALIDITY,
+        return new ServerCertificate(sign(keyPair, key, new X500Principal("CN=quorate-webhook"), now, SERVER_VALIDITY,
                 builder -> builder
                         .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(name))
                         .addExtension(Extension.extendedKeyUsage, false,
                                 new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth))),
-                pair.getPrivate(), host, current());
+                keyPair.getPrivate(), host, current());
     }
 
     private static KeyPair newKeyPair() {
@@ -120,13 +125,13 @@ record CertificateAuthority(List<X509Certificate> certificates, PrivateKey key) 
         X509v3CertificateBuilder addTo(X509v3CertificateBuilder builder) throws CertIOException;
     }
 
-    private static X509Certificate sign(KeyPair pair, PrivateKey by, X500Principal subject, Instant now,
-            Duration life, Extensions extensions) {
+    private static X509Certificate sign(KeyPair keyPair, PrivateKey issuerKey, X500Principal subject, Instant now,
+            Duration validity, Extensions extensions) {
         try {
             var builder = new JcaX509v3CertificateBuilder(CA_NAME, new BigInteger(127, new SecureRandom()),
-                    Date.from(now.minus(BACKDATE)), Date.from(now.plus(life)), subject, pair.getPublic());
+                    Date.from(now.minus(BACKDATE)), Date.from(now.plus(validity)), subject, keyPair.getPublic());
             return new JcaX509CertificateConverter().getCertificate(extensions.addTo(builder)
-                    .build(new JcaContentSignerBuilder("SHA256withECDSA").build(by)));
+                    .build(new JcaContentSignerBuilder("SHA256withECDSA").build(issuerKey)));
         } catch (CertIOException | OperatorCreationException | GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

@@ -16,15 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that those who call trust what this replica shows them. All replicas share one authority, in the chart's Secret;
- * whoever finds none there, or one that ends soon, makes the next.
+ * Keeps this replica's server certificate valid and trusted by its clients. All replicas share one CA, which is stored
+ * in the chart's Secret. The first replica that finds the CA missing or close to expiry creates the next one.
  */
 final class CertificateRotator {
 
     private static final Logger LOG = LoggerFactory.getLogger(CertificateRotator.class);
     private static final String CA_CERTIFICATES_KEY = "ca.crt";
     private static final String CA_PRIVATE_KEY = "ca.key";
-    /** Longer than what an authority has signed is in use. */
+    /** Longer than the validity of a server certificate, so that none outlives its CA. */
     private static final Duration CA_RENEW_BEFORE = Duration.ofDays(180);
     private static final Duration SERVER_RENEW_BEFORE = Duration.ofDays(30);
 
@@ -33,41 +33,43 @@ final class CertificateRotator {
     private final ServingIdentity identity;
     private final Clock clock;
 
-    CertificateRotator(SecretApi api, CaBundleTarget callers, ServingIdentity identity, Clock clock) {
+    CertificateRotator(SecretApi api, CaBundleTarget target, ServingIdentity identity, Clock clock) {
         this.api = api;
-        this.target = callers;
+        this.target = target;
         this.identity = identity;
         this.clock = clock;
     }
 
     /**
-     * To be called again and again: one look may do a part of it.
+     * Renews the CA, the clients' CA bundle and the server certificate as needed. Call it periodically, because a CA
+     * rotation takes two calls.
      *
-     * @throws IllegalStateException if the chart's objects are not there
+     * @throws IllegalStateException if one of the chart's objects is missing
      */
     void reconcile() {
-        // In this order nobody tells callers of an authority that another has replaced: the second update would fail.
-        var known = target.read();
+        // Read the bundle before the Secret. If another replica publishes a newer CA in between, the update of the
+        // bundle below fails with a conflict instead of restoring the old CA.
+        var bundle = target.read();
         var secret = SharedSecret.of(api);
         var authority = read(secret).filter(a -> isValidFor(a.current(), CA_RENEW_BEFORE)).orElseGet(() -> renew(secret));
-        var trusted = authority.pem().equals(known.pem());
-        if (!trusted) {
-            known.update().accept(authority.pem());
+        var published = authority.pem().equals(bundle.pem());
+        if (!published) {
+            bundle.update().accept(authority.pem());
         }
-        var shown = identity.certificate().filter(i -> authority.certificates().contains(i.issuer()));
-        // Callers hear of a new authority a moment later: until the next look they are shown what they know.
-        if (shown.isEmpty() || trusted && !isUpToDate(shown.get(), authority, known.host())) {
-            identity.setCertificate(authority.issue(known.host(), clock.instant()));
+        var serving = identity.certificate().filter(i -> authority.certificates().contains(i.issuer()));
+        // Clients see a new bundle with a delay, so the old server certificate stays in use until the next call.
+        if (serving.isEmpty() || published && !isUpToDate(serving.get(), authority, bundle.host())) {
+            identity.setCertificate(authority.issue(bundle.host(), clock.instant()));
         }
     }
 
-    private boolean isValidFor(X509Certificate certificate, Duration last) {
-        return certificate.getNotAfter().toInstant().isAfter(clock.instant().plus(last));
+    private boolean isValidFor(X509Certificate certificate, Duration remaining) {
+        return certificate.getNotAfter().toInstant().isAfter(clock.instant().plus(remaining));
     }
 
-    private boolean isUpToDate(ServerCertificate issued, CertificateAuthority authority, String host) {
-        return issued.issuer().equals(authority.current()) && issued.host().equals(host)
-                && isValidFor(issued.certificate(), SERVER_RENEW_BEFORE);
+    private boolean isUpToDate(ServerCertificate serving, CertificateAuthority authority, String host) {
+        return serving.issuer().equals(authority.current()) && serving.host().equals(host)
+                && isValidFor(serving.certificate(), SERVER_RENEW_BEFORE);
     }
 
     private static Optional<CertificateAuthority> read(Secret secret) {
@@ -79,12 +81,14 @@ final class CertificateRotator {
             return Optional.of(CertificateAuthority.read(Base64.getDecoder().decode(data.get(CA_CERTIFICATES_KEY)),
                     Base64.getDecoder().decode(data.get(CA_PRIVATE_KEY))));
         } catch (GeneralSecurityException e) {
-            LOG.warn("Secret {} is unreadable and made anew: {}", SharedSecret.NAME, e.getMessage());
+            LOG.warn("Cannot parse the CA in Secret {}; replacing it with a new CA: {}", SharedSecret.NAME, e.getMessage());
             return Optional.empty();
         }
     }
 
-    /** Of two replicas that find none, the update of one fails; at its next look it reads what the other has made. */
+    /**
+     * Creates and stores a new CA. If two replicas race, one gets a conflict and reads the other's CA when it retries.
+     */
     private CertificateAuthority renew(Secret secret) {
         var next = CertificateAuthority.create(read(secret).map(CertificateAuthority::certificates).orElse(List.of()),
                 clock.instant());

@@ -12,7 +12,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
-/** What the server shows to new connections; it can be exchanged while the server runs. */
+/**
+ * A key manager whose certificate can be replaced while the server runs. New connections use the latest certificate.
+ */
 final class ServingIdentity extends X509ExtendedKeyManager {
 
     private static final String ALIAS = "gate";
@@ -46,7 +48,7 @@ final class ServingIdentity extends X509ExtendedKeyManager {
     @Override
     public PrivateKey getPrivateKey(String alias) { return current.get().key(); }
 
-    // Sockets, and the client's side, are not used here.
+    // The HTTPS server uses an SSLEngine and is never a TLS client, so the remaining methods are not called.
 
     @Override
     public String chooseServerAlias(String keyType, Principal[] issuers, Socket socket) { return null; }

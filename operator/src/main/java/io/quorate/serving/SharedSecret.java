@@ -8,7 +8,10 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 
-/** What all replicas know and nobody else does: the chart's Secret, which they fill in. */
+/**
+ * The Secret that holds the key material of all operator replicas. The chart creates it empty, and the replicas fill
+ * it.
+ */
 public final class SharedSecret {
 
     static final String NAME = "quorate-webhook";
@@ -16,28 +19,28 @@ public final class SharedSecret {
 
     private SharedSecret() {}
 
-    /** @throws IllegalStateException if it is not there */
+    /** @throws IllegalStateException if the Secret is missing */
     static Secret of(SecretApi api) {
         return api.secret(NAME)
                 .orElseThrow(
-                        () -> new IllegalStateException("Secret " + NAME + " is missing: install the chart again"));
+                        () -> new IllegalStateException("Secret " + NAME + " is missing, so the operator cannot store its CA and keys. Install the chart again"));
     }
 
     /**
-     * Random bytes of that name, the same for all replicas: who finds none makes them. Of two that do so at once the update of one
-     * fails.
+     * Returns the random bytes that are stored under a key of the Secret, and generates them on first use. If two
+     * replicas race, one of them fails with a conflict.
      *
-     * @throws IllegalStateException if the chart's Secret is not there
+     * @throws IllegalStateException if the Secret is missing
      */
     public static byte[] bytes(SecretApi api, String name) {
         var secret = of(api);
-        var there = Optional.ofNullable(secret.getData()).orElse(Map.of()).get(name);
-        if (there != null) {
-            return Base64.getDecoder().decode(there);
+        var stored = Optional.ofNullable(secret.getData()).orElse(Map.of()).get(name);
+        if (stored != null) {
+            return Base64.getDecoder().decode(stored);
         }
-        var made = new byte[BYTES];
-        new SecureRandom().nextBytes(made);
-        api.update(new SecretBuilder(secret).addToData(name, Base64.getEncoder().encodeToString(made)).build());
-        return made;
+        var generated = new byte[BYTES];
+        new SecureRandom().nextBytes(generated);
+        api.update(new SecretBuilder(secret).addToData(name, Base64.getEncoder().encodeToString(generated)).build());
+        return generated;
     }
 }

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers over TLS, and sees to it that those who call trust it. */
+/** An HTTPS server that issues and rotates its own certificate, and publishes the CA bundle to its clients. */
 public final class TlsServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TlsServer.class);
@@ -26,52 +26,51 @@ public final class TlsServer implements AutoCloseable {
     private final HttpsServer server;
     private final CertificateRotator rotator;
     private final ScheduledExecutorService scheduler = Executors
-            .newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("trust").factory());
+            .newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("certificate-rotator").factory());
 
     /**
-     * Where it answers.
+     * The configuration of the server.
      *
-     * @param setting that names the port, for people
-     * @param port 0: any free one
-     * @param checkInterval as long nobody notices that somebody took away whom the callers trust
+     * @param setting the environment variable that sets the port, for error messages
+     * @param port the TCP port, or 0 for any free port
+     * @param checkInterval how often the certificates and the clients' CA bundle are checked and repaired
      */
     public record Endpoint(String setting, int port, String path, HttpHandler handler, Duration checkInterval) {}
 
-    /** @throws IllegalArgumentException if the port is taken */
-    public TlsServer(Endpoint door, CaBundleTarget callers, SecretApi api, Clock clock) {
-        this.endpoint = door;
-        rotator = new CertificateRotator(api, callers, identity, clock);
+    /** @throws IllegalArgumentException if the port cannot be bound */
+    public TlsServer(Endpoint endpoint, CaBundleTarget target, SecretApi api, Clock clock) {
+        this.endpoint = endpoint;
+        rotator = new CertificateRotator(api, target, identity, clock);
         try {
-            server = HttpsServer.create(new InetSocketAddress(door.port()), 0);
+            server = HttpsServer.create(new InetSocketAddress(endpoint.port()), 0);
         } catch (IOException e) {
-            throw new IllegalArgumentException(door.setting() + "=" + door.port() + " cannot be used (" + e.getMessage()
-                    + "); choose another", e);
+            throw new IllegalArgumentException("Cannot listen on port " + endpoint.port() + " (" + e.getMessage() + "). Set " + endpoint.setting() + " to a free port", e);
         }
         server.setHttpsConfigurator(new HttpsConfigurator(identity.context()));
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext(door.path(), door.handler());
+        server.createContext(endpoint.path(), endpoint.handler());
         server.start();
         scheduler.execute(this::reconcile);
     }
 
     private void reconcile() {
-        var pause = endpoint.checkInterval();
+        var delay = endpoint.checkInterval();
         try {
             rotator.reconcile();
         } catch (RuntimeException e) {
-            LOG.warn("who calls {} may not trust this replica, tries again: {}", endpoint.path(), e.getMessage());
-            // Of replicas that begin together, one has to read what another has just made.
-            pause = e instanceof ApiException ? RETRY_DELAY : endpoint.checkInterval();
+            LOG.warn("Cannot update the TLS certificates of the endpoint {}; its clients may not trust this replica until a retry succeeds: {}", endpoint.path(), e.getMessage());
+            // Replicas that start together get conflicts, so API errors are retried soon.
+            delay = e instanceof ApiException ? RETRY_DELAY : endpoint.checkInterval();
         }
-        var _ = scheduler.schedule(this::reconcile, pause.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = scheduler.schedule(this::reconcile, delay.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Whether it has something to show that its callers trust. */
+    /** Returns whether the server has a certificate. It gets its first one after the CA bundle was published. */
     public boolean hasCertificate() {
         return identity.certificate().isPresent();
     }
 
-    /** Where it listens. */
+    /** Returns the port that the server is bound to. */
     public int port() { return server.getAddress().getPort(); }
 
     @Override

@@ -15,12 +15,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the chart installs for the webhook, on an API server that knows conflicts. */
+/** A fake API server with the chart's Secret and webhook configuration. It rejects stale updates with a conflict. */
 final class ChartObjects implements AdmissionApi, SecretApi {
 
     private final Map<Class<?>, HasMetadata> objects = new HashMap<>();
 
-    /** @param client how API servers reach the webhook */
+    /** @param client the webhook's {@code clientConfig}, as YAML */
     ChartObjects(String client) {
         put(Manifests.read("{kind: Secret, metadata: {name: quorate-webhook, resourceVersion: '1'}}", Secret.class));
         put(Manifests.read("{kind: MutatingWebhookConfiguration, metadata: {name: quorate-gate, resourceVersion: '1'},"
@@ -32,7 +32,7 @@ final class ChartObjects implements AdmissionApi, SecretApi {
 
     void remove(Class<?> kind) { objects.remove(kind); }
 
-    /** The certificates that API servers trust, as PEM. */
+    /** Returns the CA bundle of the webhook configuration, as PEM. */
     byte[] caBundle() {
         return Base64.getDecoder().decode(
                 webhook("quorate-gate").orElseThrow().getWebhooks().getFirst().getClientConfig().getCaBundle());

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The same situations as those of the chart's policy in {@code GateTest}, which shows on an API server that both agree. */
+/**
+ * Uses the same cases as the test of the chart's policy, {@code GateTest}, which checks on a real API server that
+ * webhook and policy agree.
+ */
 class GatePatchTest {
 
     private static final YAMLMapper YAML = YAMLMapper.builder()
@@ -33,17 +36,17 @@ class GatePatchTest {
                                       {key: node.kubernetes.io/not-ready, effect: NoSchedule}]} | [GATE] | \
                                       [OURS, {key: example.com/gpu, tolerationSeconds: 60}, {key: node.kubernetes.io/not-ready, effect: NoSchedule}]
             """)
-    void a_new_pod_waits_at_the_gate_and_stays_on_a_silent_node(String with, String spec, String gates,
+    void new_pod_gets_the_gate_and_tolerates_a_lost_node(String description, String spec, String gates,
             String tolerations) throws IOException {
         var once = patched(pod(spec));
 
-        assertThat(once.at("/spec/schedulingGates")).as(with).isEqualTo(read(gates));
-        assertThat(once.at("/spec/tolerations")).as(with).isEqualTo(read(tolerations));
-        assertThat(patched(once)).as("the webhook may be asked again").isEqualTo(once);
+        assertThat(once.at("/spec/schedulingGates")).as(description).isEqualTo(read(gates));
+        assertThat(once.at("/spec/tolerations")).as(description).isEqualTo(read(tolerations));
+        assertThat(patched(once)).as("the patch is idempotent").isEqualTo(once);
     }
 
     @Test
-    void a_pod_that_names_a_node_is_left_as_it_is() throws IOException {
+    void pod_with_a_node_name_is_not_changed() throws IOException {
         var pod = pod("{nodeName: worker-1, tolerations: [{operator: Exists}]}");
 
         assertThat(patched(pod)).isEqualTo(pod);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** As an API server asks it: over TLS, trusting what the webhook's configuration says and nobody else. */
+/** Calls the webhook as an API server does: over TLS, trusting only the CA bundle of the webhook configuration. */
 class GateWebhookTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -37,8 +37,8 @@ class GateWebhookTest {
     private HttpClient apiServer;
 
     @BeforeEach
-    void trust() throws GeneralSecurityException, IOException {
-        await("API servers are told whom to trust").ignoreExceptions().until(() -> objects.caBundle().length > 0);
+    void createClient() throws GeneralSecurityException, IOException {
+        await("the CA bundle is published").ignoreExceptions().until(() -> objects.caBundle().length > 0);
         var store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         store.setCertificateEntry("authority", CertificateFactory.getInstance("X.509")
@@ -57,13 +57,13 @@ class GateWebhookTest {
     }
 
     @Test
-    void a_pod_is_let_in_behind_the_gate() throws Exception {
-        var answer = ask("""
+    void pod_is_allowed_and_gets_the_gate() throws Exception {
+        var httpResponse = post("""
                 {"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": {"uid": "7-7",
                   "operation": "CREATE", "object": {"kind": "Pod", "metadata": {"name": "db-0"}, "spec": {}}}}""");
 
-        assertThat(answer.statusCode()).isEqualTo(200);
-        var response = JSON.readTree(answer.body()).path("response");
+        assertThat(httpResponse.statusCode()).isEqualTo(200);
+        var response = JSON.readTree(httpResponse.body()).path("response");
         assertThat(response.path("uid").asText()).isEqualTo("7-7");
         assertThat(response.path("allowed").asBoolean()).isTrue();
         assertThat(response.path("patchType").asText()).isEqualTo("JSONPatch");
@@ -72,53 +72,53 @@ class GateWebhookTest {
     }
 
     @Test
-    void what_is_no_question_about_a_pod_is_told_and_no_pod_let_in() throws Exception {
-        refused("", "no AdmissionReview of a pod: No content");
-        refused("gate?", "no AdmissionReview of a pod: Unrecognized token 'gate'");
-        refused("{}", "no request");
-        refused("{\"request\": {\"object\": {\"spec\": {}}}}", "no request.uid");
-        refused("{\"request\": {\"uid\": \"7\"}}", "no request.object");
-        refused("{\"request\": {\"uid\": \"7\", \"object\": {}}}", "the pod has no spec");
-        refused("{\"request\": {\"uid\": \"7\", \"object\": {\"spec\": {\"tolerations\": 1}}}}", "Cannot deserialize");
+    void request_that_is_not_a_review_of_a_pod_is_rejected_with_a_reason() throws Exception {
+        assertRejected("", "not an AdmissionReview of a pod: No content");
+        assertRejected("gate?", "not an AdmissionReview of a pod: Unrecognized token 'gate'");
+        assertRejected("{}", "The field request is missing");
+        assertRejected("{\"request\": {\"object\": {\"spec\": {}}}}", "The field request.uid is missing");
+        assertRejected("{\"request\": {\"uid\": \"7\"}}", "The field request.object is missing");
+        assertRejected("{\"request\": {\"uid\": \"7\", \"object\": {}}}", "The field request.object.spec is missing");
+        assertRejected("{\"request\": {\"uid\": \"7\", \"object\": {\"spec\": {\"tolerations\": 1}}}}", "Cannot deserialize");
     }
 
     @Test
-    void a_question_larger_than_any_pod_is_not_read() throws Exception {
-        refused("{\"more\": \"" + "x".repeat(4 << 20) + "\"}", "exceeds the maximum allowed");
-        refused("{\"more\": [" + "1,".repeat(300_000) + "1]}", "exceeds the maximum allowed");
+    void oversized_request_is_rejected() throws Exception {
+        assertRejected("{\"more\": \"" + "x".repeat(4 << 20) + "\"}", "exceeds the maximum allowed");
+        assertRejected("{\"more\": [" + "1,".repeat(300_000) + "1]}", "exceeds the maximum allowed");
     }
 
     @Test
-    void a_port_that_is_taken_is_named() {
+    void error_for_a_port_in_use_names_the_setting() {
         assertThatThrownBy(() -> GateWebhook.open(webhook.port(), () -> false, objects, objects, Clock.systemUTC()))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("QUORATE_WEBHOOK_PORT=" + webhook.port() + " cannot be used");
+                .hasMessageStartingWith("Cannot listen on port " + webhook.port() + " (").hasMessageEndingWith("Set QUORATE_WEBHOOK_PORT to a free port");
     }
 
     @ParameterizedTest
     @CsvSource({"'{service: {name: quorate-webhook, namespace: ops, path: /gate}}', quorate-webhook.ops.svc",
             "{url: 'https://127.0.0.1:1234/gate'}, 127.0.0.1", "{url: 'https://[2001:db8::1]:1234/gate'}, 2001:db8::1"})
-    void it_shows_the_name_by_which_api_servers_call_it(String client, String host) {
+    void certificate_host_is_taken_from_the_client_config(String client, String host) {
         assertThat(GateWebhook.caBundle(new ChartObjects(client)).host()).isEqualTo(host);
     }
 
     @Test
-    void a_configuration_that_is_not_installed_is_named() {
+    void error_for_a_missing_webhook_configuration_names_it() {
         objects.remove(MutatingWebhookConfiguration.class);
 
         assertThatThrownBy(() -> GateWebhook.caBundle(objects))
-                .hasMessage("MutatingWebhookConfiguration quorate-gate is missing: install the chart again");
+                .hasMessage("MutatingWebhookConfiguration quorate-gate is missing, so new pods of groups do not get " + "the scheduling gate. Install the chart again");
     }
 
-    private void refused(String question, String told) throws Exception {
-        var answer = ask(question);
+    private void assertRejected(String body, String message) throws Exception {
+        var httpResponse = post(body);
 
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains(told);
+        assertThat(httpResponse.statusCode()).isEqualTo(400);
+        assertThat(httpResponse.body()).contains(message);
     }
 
-    private HttpResponse<String> ask(String question) throws Exception {
+    private HttpResponse<String> post(String body) throws Exception {
         return apiServer.send(HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + webhook.port() + "/gate"))
-                .POST(BodyPublishers.ofString(question)).build(), BodyHandlers.ofString());
+                .POST(BodyPublishers.ofString(body)).build(), BodyHandlers.ofString());
     }
 }

@@ -35,16 +35,16 @@ class VotesPatchTest {
             {volumes: [{name: data}], containers: [{name: a, volumeMounts: [{name: data}]}, {name: b}]} | \
               {volumes: [{name: data}, VOLUME], containers: [{name: a, volumeMounts: [{name: data}, MOUNT]}, {name: b, volumeMounts: [MOUNT]}]}
             """)
-    void each_container_of_a_new_pod_waits_for_the_nodes_agent(String spec, String expected) throws IOException {
+    void every_container_of_a_new_pod_mounts_the_agent_volume(String spec, String expected) throws IOException {
         var once = patched(read("{spec: " + spec + "}"));
 
         assertThat(once.at("/spec")).isEqualTo(read(expected));
-        assertThat(patched(once)).as("the webhook may be asked again").isEqualTo(once);
+        assertThat(patched(once)).as("the patch is idempotent").isEqualTo(once);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"nodeName: worker-1", "runtimeClassName: kata", "os: {name: windows}"})
-    void what_an_agent_could_not_halt_does_not_wait_for_it(String field) throws IOException {
+    void pod_that_the_agent_cannot_self_fence_gets_no_volume(String field) throws IOException {
         var pod = read("{spec: {containers: [{name: a}], " + field + "}}");
 
         assertThat(patched(pod)).isEqualTo(pod);

@@ -29,436 +29,436 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AgentRegistryTest {
 
     private static final String GROUP = "group-uid";
-    private static final LeaseTiming TERMS = LeaseTiming.of(Duration.ofSeconds(8));
-    private static final VotingConfig LICENCE = new VotingConfig(2,
-            Stream.of(1, 2, 3).map(n -> new Member("w" + n, n)).toList(), TERMS);
+    private static final LeaseTiming TIMING = LeaseTiming.of(Duration.ofSeconds(8));
+    private static final VotingConfig CONFIG = new VotingConfig(2,
+            Stream.of(1, 2, 3).map(n -> new Member("w" + n, n)).toList(), TIMING);
 
     private Duration now = Duration.ZERO;
-    private final AgentRegistry book = new AgentRegistry(uid -> "key of " + uid, Optional.of(TERMS), () -> now);
+    private final AgentRegistry registry = new AgentRegistry(uid -> "key of " + uid, Optional.of(TIMING), () -> now);
 
-    private void seen(String given) {
+    private void reconcile(String given) {
         var state = Given.of(given);
-        book.updateGroup(state.declared(), ((Recorded.Present) state.recorded()).record());
+        registry.updateGroup(state.declared(), ((Recorded.Present) state.recorded()).record());
     }
 
-    private void heard(int node) { heard(node, List.of()); }
+    private void sync(int node) { sync(node, List.of()); }
 
-    private List<Declaration> heard(int node, List<SyncRequest.GroupState> knows) {
+    private List<Declaration> sync(int node, List<SyncRequest.GroupState> groups) {
         now = now.plusMillis(1);
-        return book.recordSync("w" + node, new SyncRequest(node, "10.0.0." + node, 7412, "", knows, null));
+        return registry.recordSync("w" + node, new SyncRequest(node, "10.0.0." + node, 7412, "", groups, null));
     }
 
-    private static SyncRequest.GroupState runs(boolean held, String... guards) {
-        return new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, VotingConfigJson.of(LICENCE), held, Set.of(guards),
+    private static SyncRequest.GroupState holderState(boolean leaseHeld, String... guardedPods) {
+        return new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, VotingConfigJson.of(CONFIG), leaseHeld, Set.of(guardedPods),
                 Set.of(), "w1", 0, true);
     }
 
-    /** It still has its votes, and the others answer no more. */
-    private static SyncRequest.GroupState cut() {
-        return new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, VotingConfigJson.of(LICENCE), true, Set.of("db-0"),
+    /** The active node still has its lease, but no majority responds. */
+    private static SyncRequest.GroupState partitionedHolderState() {
+        return new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, VotingConfigJson.of(CONFIG), true, Set.of("db-0"),
                 Set.of(), "w1", 0, false);
     }
 
-    private static SyncRequest.GroupState votes(boolean free, long sealed) {
-        return votes(2, free ? "" : "w1", sealed);
+    private static SyncRequest.GroupState voterState(boolean free, long sealedEpoch) {
+        return voterState(2, free ? "" : "w1", sealedEpoch);
     }
 
-    private static SyncRequest.GroupState votes(long epoch, String node, long sealed) {
-        return new SyncRequest.GroupState(GROUP, "shop/orders-db", epoch, null, false, Set.of(), Set.of(), node, sealed,
+    private static SyncRequest.GroupState voterState(long epoch, String node, long sealedEpoch) {
+        return new SyncRequest.GroupState(GROUP, "shop/orders-db", epoch, null, false, Set.of(), Set.of(), node, sealedEpoch,
                 null);
     }
 
-    private AgentObservations said(String given) {
-        return book.observations(GROUP, ((Recorded.Present) Given.of(given).recorded()).record());
+    private AgentObservations observe(String given) {
+        return registry.observations(GROUP, ((Recorded.Present) Given.of(given).recorded()).record());
     }
 
-    private LongPollSlot.Snapshot told(int node) throws InterruptedException {
-        return book.await("w" + node, "", Duration.ZERO);
+    private LongPollSlot.Snapshot assignmentsOf(int node) throws InterruptedException {
+        return registry.await("w" + node, "", Duration.ZERO);
     }
 
     @Test
-    void a_group_is_told_to_its_own_nodes_once_their_agents_are_heard() throws InterruptedException {
-        Stream.of(1, 2, 3, 4).forEach(this::heard);
-        var other = told(4);
-        seen(AssignmentPlannerTest.RUNNING);
+    void group_is_assigned_only_to_its_own_nodes() throws InterruptedException {
+        Stream.of(1, 2, 3, 4).forEach(this::sync);
+        var other = assignmentsOf(4);
+        reconcile(AssignmentPlannerTest.RUNNING);
 
-        assertThat(told(1).assignments().get(GROUP).config()).contains(LICENCE);
-        assertThat(told(2).assignments().get(GROUP).config()).isEmpty();
-        assertThat(told(2).assignments().get(GROUP).key()).isEqualTo("key of " + GROUP);
-        assertThat(told(4)).isEqualTo(other);
+        assertThat(assignmentsOf(1).assignments().get(GROUP).config()).contains(CONFIG);
+        assertThat(assignmentsOf(2).assignments().get(GROUP).config()).isEmpty();
+        assertThat(assignmentsOf(2).assignments().get(GROUP).key()).isEqualTo("key of " + GROUP);
+        assertThat(assignmentsOf(4)).isEqualTo(other);
 
-        var before = told(1);
-        seen(AssignmentPlannerTest.RUNNING);
-        assertThat(told(1)).as("nothing has changed").isEqualTo(before);
+        var before = assignmentsOf(1);
+        reconcile(AssignmentPlannerTest.RUNNING);
+        assertThat(assignmentsOf(1)).as("nothing has changed").isEqualTo(before);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_new_operator_learns_from_the_active_node_by_whose_votes_a_group_runs(boolean seenFirst)
+    void new_operator_learns_the_voting_config_from_the_active_node(boolean reconciledFirst)
             throws InterruptedException {
-        if (seenFirst) {
-            seen(AssignmentPlannerTest.RUNNING);
+        if (reconciledFirst) {
+            reconcile(AssignmentPlannerTest.RUNNING);
         }
-        heard(2);
-        heard(1, List.of(runs(true)));
-        if (!seenFirst) {
-            seen(AssignmentPlannerTest.RUNNING);
+        sync(2);
+        sync(1, List.of(holderState(true)));
+        if (!reconciledFirst) {
+            reconcile(AssignmentPlannerTest.RUNNING);
         }
 
-        assertThat(told(1).assignments().get(GROUP).config()).as("the third owner's agent is not heard yet")
-                .contains(LICENCE);
+        assertThat(assignmentsOf(1).assignments().get(GROUP).config()).as("the third owner's agent has not synced yet")
+                .contains(CONFIG);
     }
 
     @Test
-    void who_has_nothing_to_do_with_a_group_any_more_forgets_it() throws InterruptedException {
-        Stream.of(1, 2, 3, 4).forEach(this::heard);
-        seen(AssignmentPlannerTest.RUNNING);
-        seen(AssignmentPlannerTest.RUNNING.replace("w3]}", "w4]}").replace("epoch: 2", "epoch: 3"));
-        assertThat(told(3).assignments()).isEmpty();
-        assertThat(told(4).assignments()).containsOnlyKeys(GROUP);
+    void assignment_is_removed_when_the_node_leaves_the_group_or_the_group_is_deleted() throws InterruptedException {
+        Stream.of(1, 2, 3, 4).forEach(this::sync);
+        reconcile(AssignmentPlannerTest.RUNNING);
+        reconcile(AssignmentPlannerTest.RUNNING.replace("w3]}", "w4]}").replace("epoch: 2", "epoch: 3"));
+        assertThat(assignmentsOf(3).assignments()).isEmpty();
+        assertThat(assignmentsOf(4).assignments()).containsOnlyKeys(GROUP);
 
-        book.removeGroup(GROUP);
-        assertThat(told(1).assignments()).isEmpty();
-        assertThat(told(4).assignments()).isEmpty();
+        registry.removeGroup(GROUP);
+        assertThat(assignmentsOf(1).assignments()).isEmpty();
+        assertThat(assignmentsOf(4).assignments()).isEmpty();
     }
 
-    /** A firewall must not halt what is healthy; where nodes are off, it is not the firewall. */
+    /** A firewall must not stop a healthy group. If the voters do not sync either, the cause is not a firewall. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void a_group_whose_nodes_reach_the_operator_and_not_each_other_goes_on_without_votes(int there)
+    void votes_are_withdrawn_when_agents_reach_the_operator_but_not_each_other(int connectedAgents)
             throws InterruptedException {
-        Stream.of(1, 2, 3).forEach(this::heard);
-        seen(AssignmentPlannerTest.RUNNING);
+        Stream.of(1, 2, 3).forEach(this::sync);
+        reconcile(AssignmentPlannerTest.RUNNING);
         for (var i = 0; i < 6; i++) {
-            heard(4, List.of(runs(false)));
-            heard(1, List.of(runs(false)));
-            IntStream.rangeClosed(2, there).forEach(n -> heard(n, List.of(votes(true, 0))));
+            sync(4, List.of(holderState(false)));
+            sync(1, List.of(holderState(false)));
+            IntStream.rangeClosed(2, connectedAgents).forEach(n -> sync(n, List.of(voterState(true, 0))));
             now = now.plusSeconds(20);
         }
 
-        assertThat(said(AssignmentPlannerTest.RUNNING).withdrawal())
-                .isEqualTo(Optional.of(AgentObservations.Withdrawal.PEERS_UNREACHABLE).filter(_ -> there > 1));
-        assertThat(told(1).assignments().get(GROUP).config()).as("that is written down first").contains(LICENCE);
+        assertThat(observe(AssignmentPlannerTest.RUNNING).withdrawal())
+                .isEqualTo(Optional.of(AgentObservations.Withdrawal.PEERS_UNREACHABLE).filter(_ -> connectedAgents > 1));
+        assertThat(assignmentsOf(1).assignments().get(GROUP).config()).as("the withdrawal must be recorded first").contains(CONFIG);
 
-        seen(AssignmentPlannerTest.RUNNING + "  votes: withdrawn");
-        assertThat(told(1).assignments().get(GROUP)).returns(true, Assignment::withdrawn)
+        reconcile(AssignmentPlannerTest.RUNNING + "  votes: withdrawn");
+        assertThat(assignmentsOf(1).assignments().get(GROUP)).returns(true, Assignment::withdrawn)
                 .returns(Optional.empty(), Assignment::config)
                 .satisfies(d -> assertThat(d.pods()).isNotEmpty());
 
-        seen(AssignmentPlannerTest.RUNNING.replace("epoch: 2", "epoch: 3"));
-        assertThat(told(1).assignments().get(GROUP).config()).isPresent();
+        reconcile(AssignmentPlannerTest.RUNNING.replace("epoch: 2", "epoch: 3"));
+        assertThat(assignmentsOf(1).assignments().get(GROUP).config()).isPresent();
     }
 
-    /** Else the operator would hear of them after 20 s. */
+    /** Otherwise the operator would hear from the voters only after the poll timeout of 20 s. */
     @Test
-    void who_waits_for_news_asks_again_at_once_when_a_group_loses_the_others() throws InterruptedException {
-        Stream.of(1, 2, 3).forEach(this::heard);
-        seen(AssignmentPlannerTest.RUNNING);
+    void long_polls_of_the_voters_end_when_the_active_node_loses_contact() throws InterruptedException {
+        Stream.of(1, 2, 3).forEach(this::sync);
+        reconcile(AssignmentPlannerTest.RUNNING);
         now = now.plusSeconds(20);
-        var known = told(2).version();
-        var waits = Thread.ofPlatform().daemon().start(() -> awaitNews("w2", known));
-        Awaitility.await().until(() -> waits.getState() == Thread.State.TIMED_WAITING);
+        var knownVersion = assignmentsOf(2).version();
+        var poller = Thread.ofPlatform().daemon().start(() -> longPoll("w2", knownVersion));
+        Awaitility.await().until(() -> poller.getState() == Thread.State.TIMED_WAITING);
 
-        heard(1, List.of(cut()));
+        sync(1, List.of(partitionedHolderState()));
 
-        Awaitility.await().until(() -> !waits.isAlive());
+        Awaitility.await().until(() -> !poller.isAlive());
     }
 
-    /** One voted for the active node, and the other had not been asked yet. */
+    /** w3 reported a free vote before the active node had requested it, while w2 had granted its vote. */
     @Test
-    void who_said_too_early_that_its_vote_is_free_says_it_again_once_another_is_free() throws InterruptedException {
-        Stream.of(1, 2, 3).forEach(this::heard);
-        var voted = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
-        seen(voted);
-        heard(3, List.of(votes(true, 0)));
-        heard(2, List.of(votes(false, 0)));
+    void long_poll_of_a_voter_with_a_stale_free_vote_ends_when_another_vote_becomes_free() throws InterruptedException {
+        Stream.of(1, 2, 3).forEach(this::sync);
+        var withVotes = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
+        reconcile(withVotes);
+        sync(3, List.of(voterState(true, 0)));
+        sync(2, List.of(voterState(false, 0)));
         now = now.plusSeconds(20);
-        heard(1, List.of(runs(true, "db-0")));
-        var known = told(3).version();
-        var waits = Thread.ofPlatform().daemon().start(() -> awaitNews("w3", known));
-        Awaitility.await().until(() -> waits.getState() == Thread.State.TIMED_WAITING);
+        sync(1, List.of(holderState(true, "db-0")));
+        var knownVersion = assignmentsOf(3).version();
+        var poller = Thread.ofPlatform().daemon().start(() -> longPoll("w3", knownVersion));
+        Awaitility.await().until(() -> poller.getState() == Thread.State.TIMED_WAITING);
 
-        heard(2, List.of(votes(true, 0)));
+        sync(2, List.of(voterState(true, 0)));
 
-        Awaitility.await().until(() -> !waits.isAlive());
+        Awaitility.await().until(() -> !poller.isAlive());
     }
 
-    /** Else they would be asked again and again. */
+    /** Otherwise their long polls would be ended over and over. */
     @Test
-    void while_the_active_node_has_no_votes_nobody_says_too_early_that_its_vote_is_free() {
-        Stream.of(1, 2, 3).forEach(this::heard);
-        seen(AssignmentPlannerTest.RUNNING + "  votes: [db-0]");
-        Stream.of(2, 3).forEach(n -> heard(n, List.of(votes(true, 0))));
+    void free_votes_are_not_stale_while_the_active_node_has_no_lease() {
+        Stream.of(1, 2, 3).forEach(this::sync);
+        reconcile(AssignmentPlannerTest.RUNNING + "  votes: [db-0]");
+        Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
 
-        heard(1, List.of(runs(false, "db-0")));
-        assertThat(book.staleFreeVoters(GROUP)).isEmpty();
-        heard(1, List.of(runs(true, "db-0")));
-        assertThat(book.staleFreeVoters(GROUP)).extracting(Member::node).containsExactly("w2", "w3");
+        sync(1, List.of(holderState(false, "db-0")));
+        assertThat(registry.staleFreeVoters(GROUP)).isEmpty();
+        sync(1, List.of(holderState(true, "db-0")));
+        assertThat(registry.staleFreeVoters(GROUP)).extracting(Member::node).containsExactly("w2", "w3");
     }
 
-    private LongPollSlot.Snapshot awaitNews(String node, String known) {
+    private LongPollSlot.Snapshot longPoll(String node, String knownVersion) {
         try {
-            return book.await(node, known, Duration.ofDays(1));
+            return registry.await(node, knownVersion, Duration.ofDays(1));
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    /** As where its disk is full, or an operator of another version tells it what it can't read. */
+    /** For example, its disk is full, or it cannot parse the assignments from an operator of another version. */
     @Test
-    void what_waits_for_an_agent_starts_on_no_node_whose_agent_takes_no_orders() {
-        Stream.of(1, 2, 3).forEach(this::heard);
-        seen(AssignmentPlannerTest.RUNNING);
-        said(AssignmentPlannerTest.RUNNING);
+    void agent_that_reports_an_error_is_unavailable() {
+        Stream.of(1, 2, 3).forEach(this::sync);
+        reconcile(AssignmentPlannerTest.RUNNING);
+        observe(AssignmentPlannerTest.RUNNING);
 
-        assertThat(book.recordSync("w2", new SyncRequest(2, "10.0.0.2", 7412, "", List.of(runs(false)),
-                "/var/lib/quorate is full"))).as("also a group that runs is told").isNotEmpty();
-        assertThat(said(AssignmentPlannerTest.RUNNING).unavailableAgents()).isEqualTo(Map.of("w2", "/var/lib/quorate is full"));
+        assertThat(registry.recordSync("w2", new SyncRequest(2, "10.0.0.2", 7412, "", List.of(holderState(false)),
+                "/var/lib/quorate is full"))).as("a running group is enqueued too").isNotEmpty();
+        assertThat(observe(AssignmentPlannerTest.RUNNING).unavailableAgents()).isEqualTo(Map.of("w2", "/var/lib/quorate is full"));
 
-        heard(2);
-        assertThat(said(AssignmentPlannerTest.RUNNING).unavailableAgents()).isEmpty();
+        sync(2);
+        assertThat(observe(AssignmentPlannerTest.RUNNING).unavailableAgents()).isEmpty();
     }
 
-    /** A port was opened, or agents are to stay after all. */
+    /** For example, the UDP port was opened, or {@code agent.leaving} was unset. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void votes_that_were_withdrawn_count_again_under_a_new_epoch_once_the_nodes_reach_each_other(boolean reach) {
-        Stream.of(1, 2, 3).forEach(this::heard);
-        var without = AssignmentPlannerTest.RUNNING + "  votes: withdrawn";
-        seen(without);
-        heard(1, List.of(new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, null, false, Set.of(), Set.of(), "", 0,
-                reach)));
+    void withdrawn_votes_resume_under_a_new_epoch_when_the_peers_are_reachable(boolean reachable) {
+        Stream.of(1, 2, 3).forEach(this::sync);
+        var withdrawn = AssignmentPlannerTest.RUNNING + "  votes: withdrawn";
+        reconcile(withdrawn);
+        sync(1, List.of(new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, null, false, Set.of(), Set.of(), "", 0,
+                reachable)));
 
-        assertThat(said(without).votersOutdated()).isEqualTo(reach);
+        assertThat(observe(withdrawn).votersOutdated()).isEqualTo(reachable);
     }
 
-    /** Whatever kept votes away, be it a full disk, may still be there. */
+    /** The cause of the withdrawal, such as a full disk, may persist. */
     @Test
-    void votes_that_did_not_arrive_are_tried_again_after_a_while() {
-        Stream.of(1, 2, 3).forEach(this::heard);
-        seen(AssignmentPlannerTest.RUNNING);
+    void withdrawn_votes_are_retried_after_a_backoff() {
+        Stream.of(1, 2, 3).forEach(this::sync);
+        reconcile(AssignmentPlannerTest.RUNNING);
         for (var i = 0; i < 6; i++) {
-            heard(1, List.of(runs(false)));
-            Stream.of(2, 3).forEach(n -> heard(n, List.of(votes(true, 0))));
+            sync(1, List.of(holderState(false)));
+            Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
             now = now.plusSeconds(10);
         }
-        var without = AssignmentPlannerTest.RUNNING + "  votes: withdrawn";
-        seen(without);
-        assertThat(said(without).votersOutdated()).isFalse();
+        var withdrawn = AssignmentPlannerTest.RUNNING + "  votes: withdrawn";
+        reconcile(withdrawn);
+        assertThat(observe(withdrawn).votersOutdated()).isFalse();
 
         now = now.plusMinutes(10);
-        heard(1, List.of(runs(false)));
-        heard(2);
+        sync(1, List.of(holderState(false)));
+        sync(2);
 
-        assertThat(said(without).votersOutdated()).isTrue();
+        assertThat(observe(withdrawn).votersOutdated()).isTrue();
     }
 
-    /** As after a restored backup: the operator knows nothing of what runs elsewhere, and the others do. */
+    /** After a restore from backup, the voters know of a holder that the operator does not know. */
     @Test
-    void a_group_whose_votes_another_node_has_waits_for_them() {
-        Stream.of(1, 2, 3).forEach(this::heard);
-        seen(AssignmentPlannerTest.RUNNING);
+    void votes_are_not_withdrawn_while_another_node_holds_them() {
+        Stream.of(1, 2, 3).forEach(this::sync);
+        reconcile(AssignmentPlannerTest.RUNNING);
         for (var i = 0; i < 6; i++) {
-            heard(1, List.of(runs(false)));
-            Stream.of(2, 3).forEach(n -> heard(n, List.of(votes(7, "w3", 0))));
+            sync(1, List.of(holderState(false)));
+            Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(7, "w3", 0))));
             now = now.plusSeconds(20);
         }
 
-        assertThat(said(AssignmentPlannerTest.RUNNING)).returns(Optional.empty(), AgentObservations::withdrawal).returns(
+        assertThat(observe(AssignmentPlannerTest.RUNNING)).returns(Optional.empty(), AgentObservations::withdrawal).returns(
                 7L,
                 AgentObservations::newerEpoch);
     }
 
     @Test
-    void what_the_active_node_says_that_it_halts_is_looked_at_once() {
-        Stream.of(1, 2, 3).forEach(this::heard);
-        seen(AssignmentPlannerTest.RUNNING);
+    void newly_guarded_pods_trigger_one_reconciliation() {
+        Stream.of(1, 2, 3).forEach(this::sync);
+        reconcile(AssignmentPlannerTest.RUNNING);
 
-        assertThat(heard(2, List.of(runs(true, "db-0")))).as("it is to run elsewhere").isEmpty();
-        assertThat(heard(1, List.of(runs(true, "db-0")))).extracting(Declaration::uid).containsExactly(GROUP);
+        assertThat(sync(2, List.of(holderState(true, "db-0")))).as("w2 is not the active node").isEmpty();
+        assertThat(sync(1, List.of(holderState(true, "db-0")))).extracting(Declaration::uid).containsExactly(GROUP);
 
-        assertThat(said(AssignmentPlannerTest.RUNNING).guarded())
-                .contains(new VotingRecord(2, Optional.of(LICENCE), Set.of("db-0")));
-        assertThat(heard(1, List.of(runs(true, "db-0")))).isEmpty();
+        assertThat(observe(AssignmentPlannerTest.RUNNING).guarded())
+                .contains(new VotingRecord(2, Optional.of(CONFIG), Set.of("db-0")));
+        assertThat(sync(1, List.of(holderState(true, "db-0")))).isEmpty();
     }
 
-    /** Two of three: so many the active node would need. */
+    /** Two of three voters are a seal quorum. */
     @Test
-    void once_enough_nodes_are_free_they_are_asked_to_seal_and_believed_when_they_have() throws InterruptedException {
-        Stream.of(1, 2, 3).forEach(this::heard);
-        var voted = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
-        seen(voted);
-        heard(2, List.of(votes(true, 0)));
-        assertThat(said(voted).sealableConfig()).isEmpty();
-        heard(3, List.of(votes(true, 0)));
-        assertThat(said(voted).sealableConfig()).contains(LICENCE);
-        assertThat(said(voted).sealRequested()).isFalse();
+    void epoch_is_sealable_when_enough_votes_are_free_and_sealed_when_enough_voters_confirm() throws InterruptedException {
+        Stream.of(1, 2, 3).forEach(this::sync);
+        var withVotes = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
+        reconcile(withVotes);
+        sync(2, List.of(voterState(true, 0)));
+        assertThat(observe(withVotes).sealableConfig()).isEmpty();
+        sync(3, List.of(voterState(true, 0)));
+        assertThat(observe(withVotes).sealableConfig()).contains(CONFIG);
+        assertThat(observe(withVotes).sealRequested()).isFalse();
 
-        book.seal(GROUP, LICENCE);
+        registry.seal(GROUP, CONFIG);
 
-        assertThat(said(voted).sealRequested()).isTrue();
-        assertThat(told(2).assignments().get(GROUP).epochToSeal()).isEqualTo(2);
-        heard(2, List.of(votes(true, 2)));
-        book.recordSync("w3", new SyncRequest(99, "10.0.0.3", 7412, "", List.of(votes(true, 2)), null));
-        assertThat(said(voted).sealedConfig()).as("the third has lost its disk").isEmpty();
-        heard(3, List.of(votes(true, 1)));
-        assertThat(said(voted).sealedConfig()).as("it has sealed an earlier epoch").isEmpty();
-        heard(3, List.of(votes(true, 2)));
-        assertThat(said(voted).sealedConfig()).contains(LICENCE);
+        assertThat(observe(withVotes).sealRequested()).isTrue();
+        assertThat(assignmentsOf(2).assignments().get(GROUP).epochToSeal()).isEqualTo(2);
+        sync(2, List.of(voterState(true, 2)));
+        registry.recordSync("w3", new SyncRequest(99, "10.0.0.3", 7412, "", List.of(voterState(true, 2)), null));
+        assertThat(observe(withVotes).sealedConfig()).as("the third has lost its disk").isEmpty();
+        sync(3, List.of(voterState(true, 1)));
+        assertThat(observe(withVotes).sealedConfig()).as("it has sealed an earlier epoch").isEmpty();
+        sync(3, List.of(voterState(true, 2)));
+        assertThat(observe(withVotes).sealedConfig()).contains(CONFIG);
 
-        seen(voted.replace("db-0 on w1", "db-0 on w1, stopped SelfFenced"));
-        assertThat(told(2).assignments().get(GROUP).epochToSeal()).as("nothing is left to prove").isZero();
+        reconcile(withVotes.replace("db-0 on w1", "db-0 on w1, stopped SelfFenced"));
+        assertThat(assignmentsOf(2).assignments().get(GROUP).epochToSeal()).as("nothing is left to prove").isZero();
     }
 
     @Test
-    void votes_are_outdated_once_other_nodes_could_vote() {
-        Stream.of(1, 2, 3).forEach(this::heard);
-        seen(AssignmentPlannerTest.RUNNING);
-        heard(1, List.of(runs(true, "db-0")));
-        assertThat(said(AssignmentPlannerTest.RUNNING).votersOutdated()).isFalse();
+    void voters_are_outdated_when_the_owners_change_and_have_agents() {
+        Stream.of(1, 2, 3).forEach(this::sync);
+        reconcile(AssignmentPlannerTest.RUNNING);
+        sync(1, List.of(holderState(true, "db-0")));
+        assertThat(observe(AssignmentPlannerTest.RUNNING).votersOutdated()).isFalse();
 
         var changed = AssignmentPlannerTest.RUNNING.replace("w3]}", "w4]}");
-        seen(changed);
-        assertThat(said(changed).votersOutdated()).as("the agent of the new one is not heard yet").isFalse();
-        heard(4);
-        assertThat(said(changed).votersOutdated()).isTrue();
+        reconcile(changed);
+        assertThat(observe(changed).votersOutdated()).as("the new owner's agent has not synced yet").isFalse();
+        sync(4);
+        assertThat(observe(changed).votersOutdated()).isTrue();
     }
 
-    /** Else it would be halted when those are lost that voted before. */
+    /** Otherwise losing the old voters would still make the active node self-fence. */
     @ParameterizedTest
     @ValueSource(strings = {"w2]}", "w2, w3], onLoss: Freeze}"})
-    void votes_are_outdated_once_a_group_is_to_run_without(String declared) {
-        Stream.of(1, 2, 3).forEach(this::heard);
-        seen(AssignmentPlannerTest.RUNNING);
-        heard(1, List.of(runs(true, "db-0")));
+    void voters_are_outdated_when_the_spec_no_longer_allows_votes(String declared) {
+        Stream.of(1, 2, 3).forEach(this::sync);
+        reconcile(AssignmentPlannerTest.RUNNING);
+        sync(1, List.of(holderState(true, "db-0")));
 
         var changed = AssignmentPlannerTest.RUNNING.replace("w2, w3]}", declared);
-        seen(changed);
-        assertThat(said(changed).votersOutdated()).isTrue();
+        reconcile(changed);
+        assertThat(observe(changed).votersOutdated()).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void votes_are_outdated_once_a_voter_has_lost_its_disk_even_if_another_is_lost(boolean lost) {
-        Stream.of(1, 2, 3).filter(n -> n != 2 || !lost).forEach(this::heard);
-        seen(AssignmentPlannerTest.RUNNING);
-        heard(1, List.of(runs(true, "db-0")));
+    void voters_are_outdated_when_one_has_lost_its_disk_even_if_another_is_down(boolean lost) {
+        Stream.of(1, 2, 3).filter(n -> n != 2 || !lost).forEach(this::sync);
+        reconcile(AssignmentPlannerTest.RUNNING);
+        sync(1, List.of(holderState(true, "db-0")));
 
-        book.recordSync("w3", new SyncRequest(99, "10.0.0.3", 7412, "", List.of(), null));
+        registry.recordSync("w3", new SyncRequest(99, "10.0.0.3", 7412, "", List.of(), null));
 
-        assertThat(said(AssignmentPlannerTest.RUNNING).votersOutdated()).isTrue();
+        assertThat(observe(AssignmentPlannerTest.RUNNING).votersOutdated()).isTrue();
     }
 
-    /** One that lives says that it has lost its votes, and its voters are free only after that. */
+    /** A connected agent reports the loss of its lease before the voters' locks expire. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_node_is_apart_if_its_votes_are_gone_and_it_does_not_say_so(boolean silent) {
-        Stream.of(2, 3).forEach(this::heard);
-        var voted = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
-        seen(voted);
-        heard(1, List.of(runs(true, "db-0")));
-        heard(2, List.of(votes(true, 0)));
-        assertThat(said(voted).isolatedNodes()).isEmpty();
+    void node_is_isolated_when_it_loses_its_lease_without_reporting_it(boolean silent) {
+        Stream.of(2, 3).forEach(this::sync);
+        var withVotes = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
+        reconcile(withVotes);
+        sync(1, List.of(holderState(true, "db-0")));
+        sync(2, List.of(voterState(true, 0)));
+        assertThat(observe(withVotes).isolatedNodes()).isEmpty();
         if (!silent) {
-            heard(1, List.of(runs(false, "db-0")));
+            sync(1, List.of(holderState(false, "db-0")));
         }
-        Stream.of(2, 3).forEach(n -> heard(n, List.of(votes(true, 0))));
-        assertThat(said(voted).isolatedNodes()).isEqualTo(silent ? Set.of("w1") : Set.of());
+        Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
+        assertThat(observe(withVotes).isolatedNodes()).isEqualTo(silent ? Set.of("w1") : Set.of());
 
         var moved = AssignmentPlannerTest.RUNNING.replace("epoch: 2", "epoch: 3").replace("held w1", "held w2");
-        seen(moved);
-        assertThat(said(moved).isolatedNodes()).as("it does not come back with a later claim")
+        reconcile(moved);
+        assertThat(observe(moved).isolatedNodes()).as("a later claim does not end the isolation")
                 .isEqualTo(silent ? Set.of("w1") : Set.of());
-        heard(1);
-        assertThat(said(moved).isolatedNodes()).isEmpty();
+        sync(1);
+        assertThat(observe(moved).isolatedNodes()).isEmpty();
     }
 
-    /** Its agent may never come back, and its kubelet is well. */
+    /** The agent may stay down although the node's kubelet is healthy. */
     @Test
-    void a_node_is_apart_only_until_its_lease_tells_whether_it_is_lost() {
-        Stream.of(1, 2, 3).forEach(this::heard);
-        var voted = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
-        seen(voted);
-        heard(1, List.of(runs(true, "db-0")));
-        Stream.of(2, 3).forEach(n -> heard(n, List.of(votes(true, 0))));
-        assertThat(said(voted).isolatedNodes()).containsExactly("w1");
+    void isolation_ends_after_a_timeout() {
+        Stream.of(1, 2, 3).forEach(this::sync);
+        var withVotes = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
+        reconcile(withVotes);
+        sync(1, List.of(holderState(true, "db-0")));
+        Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
+        assertThat(observe(withVotes).isolatedNodes()).containsExactly("w1");
         var moved = AssignmentPlannerTest.RUNNING.replace("epoch: 2", "epoch: 3").replace("held w1", "held w2");
-        seen(moved);
-        assertThat(said(moved).isolatedNodes()).containsExactly("w1");
+        reconcile(moved);
+        assertThat(observe(moved).isolatedNodes()).containsExactly("w1");
 
         now = now.plusSeconds(120);
 
-        assertThat(said(moved).isolatedNodes()).isEmpty();
+        assertThat(observe(moved).isolatedNodes()).isEmpty();
     }
 
-    /** Once it has votes, what the voters said before that says nothing. */
+    /** Free votes that were reported before the node got its lease are stale. */
     @Test
-    void a_node_that_has_just_got_its_votes_is_not_apart() {
-        Stream.of(1, 2, 3).forEach(this::heard);
-        var voted = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
-        seen(voted);
-        Stream.of(2, 3).forEach(n -> heard(n, List.of(votes(true, 0))));
+    void node_that_has_just_obtained_its_lease_is_not_isolated() {
+        Stream.of(1, 2, 3).forEach(this::sync);
+        var withVotes = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
+        reconcile(withVotes);
+        Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
 
-        heard(1, List.of(runs(true, "db-0")));
+        sync(1, List.of(holderState(true, "db-0")));
 
-        assertThat(said(voted).isolatedNodes()).isEmpty();
+        assertThat(observe(withVotes).isolatedNodes()).isEmpty();
     }
 
-    /** Without them, or without hearing of it, it would be halted. */
+    /** The active node would self-fence if it missed the new epoch, or if the new voters did not respond. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4})
-    void no_new_epoch_is_due_while_the_active_node_or_most_that_are_to_vote_are_silent(int there) {
-        Stream.of(1, 2, 3, 4, 5).forEach(this::heard);
-        seen(AssignmentPlannerTest.RUNNING);
-        heard(1, List.of(runs(true, "db-0")));
+    void voters_are_not_outdated_while_the_active_node_or_most_new_voters_do_not_sync(int syncingNode) {
+        Stream.of(1, 2, 3, 4, 5).forEach(this::sync);
+        reconcile(AssignmentPlannerTest.RUNNING);
+        sync(1, List.of(holderState(true, "db-0")));
         var changed = AssignmentPlannerTest.RUNNING.replace("w2, w3]}", "w4, w5]}");
-        seen(changed);
-        assertThat(said(changed).votersOutdated()).isTrue();
+        reconcile(changed);
+        assertThat(observe(changed).votersOutdated()).isTrue();
 
         now = now.plusSeconds(30);
-        heard(there, there == 1 ? List.of(runs(true, "db-0")) : List.of());
-        if (there == 4) {
-            heard(5);
+        sync(syncingNode, syncingNode == 1 ? List.of(holderState(true, "db-0")) : List.of());
+        if (syncingNode == 4) {
+            sync(5);
         }
 
-        assertThat(said(changed).votersOutdated()).isFalse();
+        assertThat(observe(changed).votersOutdated()).isFalse();
     }
 
-    /** The node that ran it may be that of the last operator. */
+    /** The active node's agent may still be looking for the new leader. */
     @Test
-    void a_new_operator_gives_the_active_node_time_to_be_heard() {
-        Stream.of(2, 3).forEach(this::heard);
-        var voted = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
-        seen(voted);
-        Stream.of(2, 3).forEach(n -> heard(n, List.of(votes(true, 0))));
-        assertThat(said(voted).isolatedNodes()).isEmpty();
+    void new_operator_waits_for_the_startup_grace_period_before_it_reports_isolation() {
+        Stream.of(2, 3).forEach(this::sync);
+        var withVotes = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
+        reconcile(withVotes);
+        Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
+        assertThat(observe(withVotes).isolatedNodes()).isEmpty();
 
         now = now.plusSeconds(10);
 
-        assertThat(heard(2, List.of(votes(true, 0)))).as("it is looked at anew").isNotEmpty();
-        assertThat(said(voted).isolatedNodes()).containsExactly("w1");
+        assertThat(sync(2, List.of(voterState(true, 0)))).as("the group is enqueued").isNotEmpty();
+        assertThat(observe(withVotes).isolatedNodes()).containsExactly("w1");
     }
 
-    /** Where enough are silent nobody knows whether they still vote. */
+    /** A voter that does not sync may have granted its vote since its last report. */
     @Test
-    void who_was_not_heard_for_long_counts_as_free_no_more() {
-        Stream.of(1, 2, 3).forEach(this::heard);
-        var voted = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
-        seen(voted);
-        Stream.of(2, 3).forEach(n -> heard(n, List.of(votes(true, 0))));
+    void free_vote_does_not_count_after_the_sync_timeout() {
+        Stream.of(1, 2, 3).forEach(this::sync);
+        var withVotes = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
+        reconcile(withVotes);
+        Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
 
         now = now.plusSeconds(30);
 
-        assertThat(said(voted).sealableConfig()).isEmpty();
+        assertThat(observe(withVotes).sealableConfig()).isEmpty();
     }
 
     @Test
-    void an_agent_waits_until_there_is_something_new() throws InterruptedException {
-        heard(1);
-        var known = told(1).version();
-        var next = CompletableFuture.supplyAsync(() -> awaitNews("w1", known));
+    void long_poll_returns_when_the_assignments_change() throws InterruptedException {
+        sync(1);
+        var knownVersion = assignmentsOf(1).version();
+        var next = CompletableFuture.supplyAsync(() -> longPoll("w1", knownVersion));
 
-        seen(AssignmentPlannerTest.RUNNING);
+        reconcile(AssignmentPlannerTest.RUNNING);
 
         assertThat(next.join().assignments()).containsOnlyKeys(GROUP);
     }

@@ -35,16 +35,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AgentSyncHandlerTest {
 
-    private static final String REPORT = report();
+    private static final String REQUEST = requestBody();
 
-    private final AgentRegistry book = new AgentRegistry(uid -> "key",
+    private final AgentRegistry registry = new AgentRegistry(uid -> "key",
             Optional.of(LeaseTiming.of(Duration.ofSeconds(8))));
     private final AgentSyncHandler.Leader leader = new AgentSyncHandler.Leader() {
         @Override
-        public void onAgentSync(boolean begins) {}
+        public void onAgentSync(boolean agentStarted) {}
 
         @Override
-        public AgentRegistry registry() { return book; }
+        public AgentRegistry registry() { return registry; }
 
         @Override
         public boolean isDeleted(String name, String uid) { return name.equals("shop/gone") && uid.equals("gone-uid"); }
@@ -52,65 +52,65 @@ class AgentSyncHandlerTest {
         @Override
         public void enqueue(Declaration group) { throw new AssertionError(group.name()); }
     };
-    private boolean leads = true;
+    private boolean isLeader = true;
     private HttpServer server;
 
-    private static String report(SyncRequest.GroupState... knows) {
-        return Json.write(new SyncRequest(1, "10.0.0.1", 7412, "", List.of(knows), null));
+    private static String requestBody(SyncRequest.GroupState... groups) {
+        return Json.write(new SyncRequest(1, "10.0.0.1", 7412, "", List.of(groups), null));
     }
 
     @BeforeEach
     void open() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/agents", new AgentSyncHandler(() -> Optional.of(leader).filter(_ -> leads),
+        server.createContext("/agents", new AgentSyncHandler(() -> Optional.of(leader).filter(_ -> isLeader),
                 token -> Optional.of(token).filter(t -> t.startsWith("token of ")).map(t -> t.substring(9))));
         server.start();
         var state = Given.of("{group: {nodes: [w1, w2, w3]}, record: {epoch: 3, claim: held w1}}");
-        book.updateGroup(state.declared(), ((Recorded.Present) state.recorded()).record());
+        registry.updateGroup(state.declared(), ((Recorded.Present) state.recorded()).record());
     }
 
     @AfterEach
     void close() { server.stop(0); }
 
-    private HttpResponse<String> ask(String token, String report) throws IOException, InterruptedException {
+    private HttpResponse<String> post(String token, String body) throws IOException, InterruptedException {
         try (var client = HttpClient.newHttpClient()) {
             return client.send(
                     HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/agents"))
-                            .header("Authorization", token).POST(BodyPublishers.ofString(report)).build(),
+                            .header("Authorization", token).POST(BodyPublishers.ofString(body)).build(),
                     BodyHandlers.ofString());
         }
     }
 
     @Test
-    void a_node_hears_of_its_own_groups_alone() throws Exception {
-        var own = SyncResponse.read(ask("Bearer token of w1", REPORT).body());
+    void agent_receives_only_the_assignments_of_its_node() throws Exception {
+        var own = SyncResponse.read(post("Bearer token of w1", REQUEST).body());
         assertThat(own.assignments()).singleElement().returns("group-uid", Assignment::groupUid);
 
-        assertThat(SyncResponse.read(ask("Bearer token of w9", REPORT).body()).assignments()).isEmpty();
+        assertThat(SyncResponse.read(post("Bearer token of w9", REQUEST).body()).assignments()).isEmpty();
     }
 
-    /** A vote that is forgotten too early could be given twice. */
+    /** A vote that is deleted too early could be granted twice. */
     @Test
-    void a_node_keeps_what_it_knows_of_a_group_until_that_is_gone_or_went_on_without_it() throws Exception {
-        var answer = SyncResponse.read(ask("Bearer token of w9", report(
+    void agent_keeps_its_state_until_the_group_is_deleted_or_has_a_higher_epoch_without_it() throws Exception {
+        var response = SyncResponse.read(post("Bearer token of w9", requestBody(
                 new SyncRequest.GroupState("group-uid", "shop/orders-db", 2, null, false, Set.of(), Set.of(), "", 0, null),
                 new SyncRequest.GroupState("gone-uid", "shop/gone", 7, null, false, Set.of(), Set.of(), "", 0, null),
-                new SyncRequest.GroupState("other-uid", "shop/not-looked-at-yet", 1, null, false, Set.of(), Set.of(), "",
+                new SyncRequest.GroupState("other-uid", "shop/not-reconciled-yet", 1, null, false, Set.of(), Set.of(), "",
                         0, null)))
                 .body());
-        assertThat(answer.unassignedGroups()).containsExactly("group-uid");
-        assertThat(answer.deletedGroups()).containsExactly("gone-uid");
+        assertThat(response.unassignedGroups()).containsExactly("group-uid");
+        assertThat(response.deletedGroups()).containsExactly("gone-uid");
 
-        assertThat(SyncResponse.read(ask("Bearer token of w9", report(
+        assertThat(SyncResponse.read(post("Bearer token of w9", requestBody(
                 new SyncRequest.GroupState("group-uid", "shop/orders-db", 3, null, false, Set.of(), Set.of(), "", 0, null)))
                 .body()).unassignedGroups()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "token of w1", "Bearer somebody"})
-    void who_is_no_agent_is_told_nothing(String token) throws Exception {
-        assertThat(ask(token, REPORT)).returns(401, HttpResponse::statusCode);
+    void request_without_an_agent_token_is_unauthorized(String token) throws Exception {
+        assertThat(post(token, REQUEST)).returns(401, HttpResponse::statusCode);
     }
 
     @ParameterizedTest
@@ -118,29 +118,29 @@ class AgentSyncHandlerTest {
             + "\"known\":\"\",\"groups\":[]}",
             "{\"number\":1,\"address\":\"10.0.0.1\",\"port\":1,\"known\":\"\","
                     + "\"groups\":[null]}"})
-    void what_is_no_report_is_refused_in_words(String report) throws Exception {
-        assertThat(ask("Bearer token of w1", report)).returns(400, HttpResponse::statusCode)
-                .satisfies(r -> assertThat(r.body()).startsWith("no report of an agent: "));
+    void invalid_body_is_rejected_with_a_reason(String body) throws Exception {
+        assertThat(post("Bearer token of w1", body)).returns(400, HttpResponse::statusCode)
+                .satisfies(r -> assertThat(r.body()).startsWith("The request is rejected because its body is not a valid sync request: "));
     }
 
     @Test
-    void of_two_machines_with_one_name_the_first_speaks_for_the_node() throws Exception {
+    void first_of_two_machines_with_the_same_name_represents_the_node() throws Exception {
         var second = Json.write(new SyncRequest(2, "10.0.0.2", 7412, "", List.of(), null));
-        ask("Bearer token of w1", REPORT);
-        ask("Bearer token of w1", second);
-        ask("Bearer token of w1", REPORT);
+        post("Bearer token of w1", REQUEST);
+        post("Bearer token of w1", second);
+        post("Bearer token of w1", REQUEST);
 
-        assertThat(ask("Bearer token of w1", second)).returns(409, HttpResponse::statusCode).satisfies(
-                r -> assertThat(r.body()).contains("10.0.0.1", "10.0.0.2", "are both called w1"));
-        assertThat(book.await("w1", "", Duration.ZERO).assignments().get("group-uid").peers())
+        assertThat(post("Bearer token of w1", second)).returns(409, HttpResponse::statusCode).satisfies(
+                r -> assertThat(r.body()).contains("10.0.0.1", "10.0.0.2", "both use the node name w1"));
+        assertThat(registry.await("w1", "", Duration.ZERO).assignments().get("group-uid").peers())
                 .containsOnlyKeys(new Member("w1", 1));
-        assertThat(book.observations("group-uid", GroupRecord.EMPTY.withOwners(List.of("w1"))).unavailableAgents().get("w1"))
-                .contains("are both called w1");
+        assertThat(registry.observations("group-uid", GroupRecord.EMPTY.withOwners(List.of("w1"))).unavailableAgents().get("w1"))
+                .contains("both use the node name w1");
     }
 
     @Test
-    void a_replica_that_stands_by_sends_agents_on() throws Exception {
-        leads = false;
-        assertThat(ask("Bearer token of w1", REPORT)).returns(503, HttpResponse::statusCode);
+    void standby_replica_responds_with_503() throws Exception {
+        isLeader = false;
+        assertThat(post("Bearer token of w1", REQUEST)).returns(503, HttpResponse::statusCode);
     }
 }

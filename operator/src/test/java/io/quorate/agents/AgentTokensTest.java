@@ -23,7 +23,7 @@ class AgentTokensTest {
             + "'system:serviceaccount:ops:quorate-agent', extra: {authentication.kubernetes.io/node-name: [w1]}}}";
 
     private final Map<String, String> reviews = new HashMap<>(Map.of("token", AGENT));
-    private final List<String> asked = new ArrayList<>();
+    private final List<String> reviewedAudiences = new ArrayList<>();
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private final AgentTokens tokens = new AgentTokens(this::review, "ops", new Clock() {
         @Override
@@ -37,7 +37,7 @@ class AgentTokensTest {
     });
 
     private TokenReviewStatus review(String token, String audience) {
-        asked.add(audience);
+        reviewedAudiences.add(audience);
         if (!reviews.containsKey(token)) {
             throw new ApiException(0, false, "no answer", null);
         }
@@ -45,11 +45,11 @@ class AgentTokensTest {
     }
 
     @Test
-    void the_api_server_vouches_for_a_token_once_an_hour() {
+    void token_is_reviewed_once_an_hour() {
         assertThat(tokens.authenticate("token")).contains("w1");
         now = now.plus(Duration.ofMinutes(59));
         assertThat(tokens.authenticate("token")).contains("w1");
-        assertThat(asked).containsExactly("quorate");
+        assertThat(reviewedAudiences).containsExactly("quorate");
 
         now = now.plus(Duration.ofMinutes(1));
         reviews.put("token", "{authenticated: false, error: 'the pod is gone'}");
@@ -57,7 +57,7 @@ class AgentTokensTest {
     }
 
     @Test
-    void while_the_api_server_is_away_nobody_new_is_known() {
+    void only_cached_tokens_are_accepted_while_the_api_server_is_unavailable() {
         assertThat(tokens.authenticate("token")).contains("w1");
 
         reviews.clear();
@@ -71,11 +71,11 @@ class AgentTokensTest {
             "user: {username: 'system:serviceaccount:shop:quorate-agent', extra: {authentication.kubernetes.io/node-name: [w1]}}",
             "user: {username: 'system:serviceaccount:ops:quorate', extra: {authentication.kubernetes.io/node-name: [w1]}}",
             "user: {username: 'system:serviceaccount:ops:quorate-agent'}"})
-    void who_is_no_agent_on_a_node_is_nobody(String differs) {
-        var key = differs.substring(0, differs.indexOf(':'));
+    void token_that_is_not_an_agents_on_a_node_is_rejected(String override) {
+        var key = override.substring(0, override.indexOf(':'));
         var fields = Map.of("authenticated", "authenticated: true", "audiences", "audiences: [quorate]", "user",
                 AGENT.substring(AGENT.indexOf("user: "), AGENT.length() - 1));
-        reviews.put("token", fields.entrySet().stream().map(f -> f.getKey().equals(key) ? differs : f.getValue())
+        reviews.put("token", fields.entrySet().stream().map(f -> f.getKey().equals(key) ? override : f.getValue())
                 .reduce((a, b) -> a + ", " + b).map(f -> "{" + f + "}").orElseThrow());
 
         assertThat(tokens.authenticate("token")).isEmpty();

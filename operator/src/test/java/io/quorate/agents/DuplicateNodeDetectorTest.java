@@ -10,9 +10,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DuplicateNodeDetectorTest {
 
     private Duration now = Duration.ZERO;
-    private final DuplicateNodeDetector namesakes = new DuplicateNodeDetector(() -> now);
+    private final DuplicateNodeDetector detector = new DuplicateNodeDetector(() -> now);
 
-    /** Agents ask, 8 s apart; r runs a group. Each is alone (.), speaks beside another (+), or is refused (-). */
+    /**
+     * Each letter is a sync of one agent, 8 s after the previous sync; agent r runs a pod. The outcome of each sync is
+     * no duplicate (.), a duplicate that is preferred (+), or a duplicate that is rejected (-).
+     */
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = """
             one replaces the other,                aabbb,     .....
@@ -22,15 +25,15 @@ class DuplicateNodeDetectorTest {
             the second is switched off,            ababaaaa,  ..+-+++.
             one that was replaced long ago is back, abbbbbaba, .......+-
             """)
-    void one_of_them_speaks_for_as_long_as_it_asks(String situation, String asking, String heard) {
-        var answers = new StringBuilder();
-        asking.chars().forEach(agent -> {
+    void preferred_agent_represents_the_node_for_as_long_as_it_syncs(String situation, String syncs, String expected) {
+        var outcomes = new StringBuilder();
+        syncs.chars().forEach(agent -> {
             now = now.plusSeconds(8);
-            answers.append(namesakes.recordSync(new Member("w1", agent), "10.0.0." + agent, agent == 'r')
+            outcomes.append(detector.recordSync(new Member("w1", agent), "10.0.0." + agent, agent == 'r')
                     .map(c -> c.preferred() ? "+" : "-")
                     .orElse("."));
         });
 
-        assertThat(answers).as(situation).hasToString(heard);
+        assertThat(outcomes).as(situation).hasToString(expected);
     }
 }

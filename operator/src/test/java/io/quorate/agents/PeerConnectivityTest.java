@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A port is closed while a group runs on the first of three nodes: its votes count for some seconds yet. */
+/** The UDP port is blocked while a group runs on the first of three nodes, whose lease lasts a few more seconds. */
 class PeerConnectivityTest {
 
     private static final String GROUP = "group-uid";
@@ -17,103 +17,103 @@ class PeerConnectivityTest {
 
     private Duration now = Duration.ofMinutes(1);
     private long epoch = 1;
-    private final PeerConnectivity reach = new PeerConnectivity(() -> now);
+    private final PeerConnectivity connectivity = new PeerConnectivity(() -> now);
 
-    private void asks(int node) { reach.recordSync(NODES.get(node - 1)); }
+    private void sync(int node) { connectivity.recordSync(NODES.get(node - 1)); }
 
-    /** Its node says whether the others answer it. */
-    private boolean says(boolean reaches) {
-        return says(true, true, reaches);
+    /** The active node reports whether a majority responds to it. */
+    private boolean report(boolean reachesMajority) {
+        return report(true, true, reachesMajority);
     }
 
-    private boolean says(boolean held, boolean before, boolean reaches) {
-        asks(1);
-        return reach.trackPartition(GROUP, new VotingConfig(epoch, NODES, LeaseTiming.of(Duration.ofSeconds(8))), held, before,
-                reaches);
+    private boolean report(boolean leaseHeld, boolean heldBefore, boolean reachesMajority) {
+        sync(1);
+        return connectivity.trackPartition(GROUP, new VotingConfig(epoch, NODES, LeaseTiming.of(Duration.ofSeconds(8))), leaseHeld, heldBefore,
+                reachesMajority);
     }
 
-    private void passes(Duration time) { now = now.plus(time); }
+    private void advance(Duration time) { now = now.plus(time); }
 
-    private boolean counts() { return reach.areVotesEnabled(GROUP, epoch); }
+    private boolean votesEnabled() { return connectivity.areVotesEnabled(GROUP, epoch); }
 
-    /** The others are heard, and a round later it still does not reach them. */
-    private void isCutOff() {
-        assertThat(says(false)).as("all are to ask at once").isTrue();
-        asks(2);
-        assertThat(says(false)).isFalse();
-        passes(Duration.ofSeconds(1));
-        says(false);
-    }
-
-    @Test
-    void a_group_goes_on_without_votes_if_the_operator_hears_the_others_meanwhile() {
-        isCutOff();
-
-        assertThat(counts()).isFalse();
-    }
-
-    /** They last no longer than it takes to notice. */
-    @Test
-    void a_group_whose_votes_run_out_first_goes_on_without_them_soon_after() {
-        assertThat(says(false, true, true)).isTrue();
-        asks(2);
-        says(false, false, false);
-        passes(Duration.ofSeconds(1));
-        says(false, false, false);
-
-        assertThat(counts()).isFalse();
+    /** Another voter syncs, and one round later the active node still reaches no majority. */
+    private void partition() {
+        assertThat(report(false)).as("all voters must sync at once").isTrue();
+        sync(2);
+        assertThat(report(false)).isFalse();
+        advance(Duration.ofSeconds(1));
+        report(false);
     }
 
     @Test
-    void a_group_whose_other_nodes_were_heard_only_before_keeps_its_votes() {
-        asks(2);
-        asks(3);
-        passes(Duration.ofMillis(1));
-        says(false);
-        passes(Duration.ofSeconds(1));
-        says(false);
-        passes(Duration.ofSeconds(1));
-        says(false);
+    void votes_are_withdrawn_when_a_majority_syncs_during_the_partition() {
+        partition();
 
-        assertThat(counts()).isTrue();
+        assertThat(votesEnabled()).isFalse();
+    }
+
+    /** A short lease can expire before the active node notices the partition. */
+    @Test
+    void votes_are_withdrawn_even_if_the_lease_expires_first() {
+        assertThat(report(false, true, true)).isTrue();
+        sync(2);
+        report(false, false, false);
+        advance(Duration.ofSeconds(1));
+        report(false, false, false);
+
+        assertThat(votesEnabled()).isFalse();
     }
 
     @Test
-    void a_group_whose_other_nodes_have_just_come_back_keeps_its_votes() {
-        says(false);
-        passes(Duration.ofSeconds(15));
-        asks(2);
-        says(false, false, false);
-        assertThat(counts()).as("it is about to hear them").isTrue();
+    void votes_stay_enabled_if_the_voters_synced_only_before_the_partition() {
+        sync(2);
+        sync(3);
+        advance(Duration.ofMillis(1));
+        report(false);
+        advance(Duration.ofSeconds(1));
+        report(false);
+        advance(Duration.ofSeconds(1));
+        report(false);
 
-        says(true);
-        passes(Duration.ofSeconds(1));
-        says(false);
-        assertThat(counts()).isTrue();
+        assertThat(votesEnabled()).isTrue();
     }
 
-    /** Each time a group is without votes for longer, unless all was well for long. */
     @Test
-    void short_disturbances_do_not_add_up_over_weeks() {
+    void votes_stay_enabled_if_the_voters_have_just_returned() {
+        report(false);
+        advance(Duration.ofSeconds(15));
+        sync(2);
+        report(false, false, false);
+        assertThat(votesEnabled()).as("the active node has not had a full round yet").isTrue();
+
+        report(true);
+        advance(Duration.ofSeconds(1));
+        report(false);
+        assertThat(votesEnabled()).isTrue();
+    }
+
+    /** The backoff doubles with each withdrawal, but is reset after a long healthy period. */
+    @Test
+    void backoff_does_not_grow_with_weekly_partitions() {
         for (int week = 0; week < 20; week++) {
-            isCutOff();
-            assertThat(reach.isBackoffOver(GROUP)).isFalse();
-            passes(Duration.ofMinutes(1));
-            assertThat(reach.isBackoffOver(GROUP)).isTrue();
-            passes(Duration.ofDays(7));
+            partition();
+            assertThat(connectivity.isBackoffOver(GROUP)).isFalse();
+            advance(Duration.ofMinutes(1));
+            assertThat(connectivity.isBackoffOver(GROUP)).isTrue();
+            advance(Duration.ofDays(7));
             epoch++;
         }
     }
 
     @Test
-    void nodes_of_a_group_in_doubt_are_heard_each_second_and_others_as_before() {
-        var usual = Duration.ofSeconds(20);
-        says(false);
+    void only_voters_of_a_group_with_a_suspected_partition_sync_every_second() {
+        var defaultTimeout = Duration.ofSeconds(20);
+        report(false);
 
-        assertThat(reach.pollTimeout("w2", usual)).isEqualTo(Duration.ofSeconds(1));
-        assertThat(reach.pollTimeout("w4", usual)).isEqualTo(usual);
+        assertThat(connectivity.pollTimeout("w2", defaultTimeout)).isEqualTo(Duration.ofSeconds(1));
+        assertThat(connectivity.pollTimeout("w4", defaultTimeout)).isEqualTo(defaultTimeout);
 
-        passes(Duration.ofMinutes(1));
-        assertThat(reach.pollTimeout("w2", usual)).as("nothing more is heard").isEqualTo(usual);
+        advance(Duration.ofMinutes(1));
+        assertThat(connectivity.pollTimeout("w2", defaultTimeout)).as("the suspicion has timed out").isEqualTo(defaultTimeout);
     }
 }

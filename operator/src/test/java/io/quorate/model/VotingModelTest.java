@@ -18,20 +18,23 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** The votes by which nodes decide who runs a group, searched by a model checker. */
+/** Checks the TLA+ models of the quorum lease, {@code Voting.tla} and {@code Offer.tla}, with the model checker TLC. */
 @Tag(Tags.EXTENDED)
 class VotingModelTest {
 
     private static final boolean FULL = Boolean.getBoolean("quorate.full");
 
-    /** What must hold. */
+    /** The configurations in which the invariants must hold. */
     static final List<String> HOLDS = List.of("three nodes", "four nodes", "another list of voters");
 
-    /** What must be violated, and by which question. */
-    private static final Map<String, Model> LOST = new TreeMap<>(Map.ofEntries(
-            Map.entry("another node follows", voting().checking("NeverFollowed")),
-            Map.entry("a group that runs gets other voters", offer().checking("NeverChanged")),
-            Map.entry("a vote counts longer than it is kept", voting().with("Hold", "2")),
+    /**
+     * The models in which TLC must find a violation, by name. The first two show that a failover and a change of voters
+     * are reachable. Each of the others removes a safety rule, to show that the rule is needed.
+     */
+    private static final Map<String, Model> EXPECTED_VIOLATIONS = new TreeMap<>(Map.ofEntries(
+            Map.entry("another node takes over", voting().checking("NeverFollowed")),
+            Map.entry("a running group gets new voters", offer().checking("NeverChanged")),
+            Map.entry("hold is longer than lock", voting().with("Hold", "2")),
             mutant("silence after a start"), mutant("a seal waits for the last grant"),
             mutant("any seals meet any grants"), mutant("a seal is on disk"),
             mutant("a voter with another disk is another voter"), mutant("nothing new while a grant lasts"),
@@ -39,9 +42,9 @@ class VotingModelTest {
             Map.entry("a grant counts from the request", voting().with("Hold", "2").with("Lock", "2")
                     .without(List.of("a grant counts from the request"))),
             Map.entry("the holder confirms an offer", offer().without(List.of("the holder confirms an offer")))));
-    static final List<String> VIOLATED = List.copyOf(LOST.keySet());
+    static final List<String> VIOLATED = List.copyOf(EXPECTED_VIOLATIONS.keySet());
 
-    private static List<String> drawn;
+    private static List<String> sampled;
 
     @TempDir
     Path dir;
@@ -50,14 +53,14 @@ class VotingModelTest {
         return Map.entry(rule, voting().without(List.of(rule)));
     }
 
-    /** Three nodes; votes count for a moment, and there are two epochs. */
+    /** Three nodes, two epochs, one agent restart, and votes that last for one tick. */
     private static Model voting() {
         return new Model("Voting", "SPECIFICATION Spec\nSYMMETRY Symmetry", Map.of("Nodes", "{n1, n2, n3}", "Nobody",
                 "Nobody", "Hold", "1", "Lock", "1", "MaxEpoch", "2", "MaxStarts", "1", "Broken", "{}"),
                 List.of("AtMostOne", "SealedMeansStopped"));
     }
 
-    /** A group that runs changes its voters: one of three leaves, and another comes. */
+    /** The voters of a running group change: one of three is replaced. */
     private static Model offer() {
         var constants = new HashMap<>(voting().constants());
         constants.putAll(Map.of("Nodes", "{n1, n2, n3, n4}", "MaxEpoch", "1", "MaxStarts", "0", "OldList",
@@ -66,21 +69,21 @@ class VotingModelTest {
     }
 
     @BeforeAll
-    static void draw() {
-        var questions = Stream.concat(HOLDS.stream(), VIOLATED.stream()).toList();
-        drawn = new Sampler<String>(VotingModelTest.class, q -> q, (_, file) -> Area.MODELS.contains(file) || Area.VOTING.contains(file), 3)
-                .from(questions);
+    static void sample() {
+        var names = Stream.concat(HOLDS.stream(), VIOLATED.stream()).toList();
+        sampled = new Sampler<String>(VotingModelTest.class, q -> q, (_, file) -> Area.MODELS.contains(file) || Area.VOTING.contains(file), 3)
+                .from(names);
     }
 
     @ParameterizedTest
     @FieldSource("HOLDS")
-    void at_most_one_node_runs_the_group(String question) {
-        var model = switch (question) {
+    void at_most_one_node_runs_the_group(String name) {
+        var model = switch (name) {
             case "three nodes" -> FULL ? voting().with("Hold", "2").with("Lock", "2") : voting();
             case "four nodes" -> voting().with("Nodes", "{n1, n2, n3, n4}").with("MaxEpoch", "1");
             default -> offer();
         };
-        var outcome = run(question, model, false);
+        var outcome = run(name, model, false);
 
         assertThat(outcome.violated()).as(outcome.trace()).isEmpty();
         assertThat(outcome.complete()).isTrue();
@@ -88,12 +91,12 @@ class VotingModelTest {
 
     @ParameterizedTest
     @FieldSource("VIOLATED")
-    void model_finds_it(String question) {
-        assertThat(run(question, LOST.get(question), true).violated()).isPresent();
+    void model_checker_finds_the_expected_violation(String name) {
+        assertThat(run(name, EXPECTED_VIOLATIONS.get(name), true).violated()).isPresent();
     }
 
-    private Tlc.Outcome run(String question, Model model, boolean brief) {
-        assumeTrue(drawn.contains(question), "another build asks this");
-        return Tlc.run(question, model, brief, dir);
+    private Tlc.Outcome run(String name, Model model, boolean brief) {
+        assumeTrue(sampled.contains(name), "this case is not in this build's sample");
+        return Tlc.run(name, model, brief, dir);
     }
 }

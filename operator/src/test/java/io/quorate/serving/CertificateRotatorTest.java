@@ -31,11 +31,11 @@ class CertificateRotatorTest {
 
     private static final String HOST = "quorate-webhook.ops.svc";
 
-    private final FakeCluster objects = new FakeCluster();
+    private final FakeCluster cluster = new FakeCluster();
     private final Replica first = new Replica();
     private final Replica second = new Replica();
 
-    /** The chart's Secret, and whom callers trust, on an API server that knows conflicts. */
+    /** A fake API server with the chart's Secret and a CA bundle. It rejects stale updates with a conflict. */
     private static final class FakeCluster implements SecretApi, CaBundleTarget {
         private Optional<Secret> secret = Optional.of(
                 Manifests.read("{kind: Secret, metadata: {name: quorate-webhook, resourceVersion: '1'}}",
@@ -66,106 +66,106 @@ class CertificateRotatorTest {
                     .build());
         }
 
-        private static void failIf(boolean overtaken) {
-            if (overtaken) {
+        private static void failIf(boolean conflict) {
+            if (conflict) {
                 throw new ApiException(HttpURLConnection.HTTP_CONFLICT, false, "the object has been modified", null);
             }
         }
     }
 
-    /** One of several operators. */
+    /** One operator replica. */
     private final class Replica {
         private final ServingIdentity identity = new ServingIdentity();
 
-        void reconcile(Instant now) { reconcile(objects, now); }
+        void reconcile(Instant now) { reconcile(cluster, now); }
 
         void reconcile(SecretApi api, Instant now) {
-            new CertificateRotator(api, objects, identity, Clock.fixed(now, ZoneOffset.UTC)).reconcile();
+            new CertificateRotator(api, cluster, identity, Clock.fixed(now, ZoneOffset.UTC)).reconcile();
         }
 
         X509Certificate certificate() { return identity.certificate().orElseThrow().certificate(); }
     }
 
     @Test
-    void callers_trust_every_replica_by_the_name_that_they_use() throws GeneralSecurityException {
+    void clients_trust_every_replica_under_the_configured_host() throws GeneralSecurityException {
         first.reconcile(START);
         second.reconcile(START);
 
-        assertThat(isTrusted(objects.caBundle, first, START)).isTrue();
-        assertThat(isTrusted(objects.caBundle, second, START)).isTrue();
+        assertThat(isTrusted(cluster.caBundle, first, START)).isTrue();
+        assertThat(isTrusted(cluster.caBundle, second, START)).isTrue();
         assertThat(first.certificate().getSubjectAlternativeNames()).containsExactly(List.of(2, HOST));
     }
 
     @Test
-    void of_two_that_begin_at_once_one_makes_the_authority_and_the_other_takes_it() throws GeneralSecurityException {
+    void replicas_that_start_together_share_one_ca() throws GeneralSecurityException {
         assertThatThrownBy(() -> second.reconcile(new RacingSecretApi(() -> first.reconcile(START)), START))
                 .isInstanceOf(ApiException.class);
         second.reconcile(START);
 
-        assertThat(isTrusted(objects.caBundle, first, START)).isTrue();
-        assertThat(isTrusted(objects.caBundle, second, START)).isTrue();
+        assertThat(isTrusted(cluster.caBundle, first, START)).isTrue();
+        assertThat(isTrusted(cluster.caBundle, second, START)).isTrue();
     }
 
-    /** Over ten years, with looks a month apart; callers go by what they were told before the last look, too. */
+    /** Runs for ten years in steps of 20 days. The bundle from before each step must still verify both replicas. */
     @Test
-    void whatever_is_renewed_callers_know_it_before_it_is_shown() throws GeneralSecurityException {
+    void new_ca_is_published_before_its_certificates_are_served() throws GeneralSecurityException {
         first.reconcile(START);
         second.reconcile(START);
-        var told = objects.caBundle;
+        var previousBundle = cluster.caBundle;
         for (var now = START; now.isBefore(START.plus(Duration.ofDays(3650))); now = now.plus(Duration.ofDays(20))) {
             for (var replica : List.of(first, second)) {
                 replica.reconcile(now);
-                assertThat(isTrusted(told, first, now)).as("%s", now).isTrue();
-                assertThat(isTrusted(told, second, now)).as("%s", now).isTrue();
-                told = objects.caBundle;
+                assertThat(isTrusted(previousBundle, first, now)).as("%s", now).isTrue();
+                assertThat(isTrusted(previousBundle, second, now)).as("%s", now).isTrue();
+                previousBundle = cluster.caBundle;
             }
         }
-        assertThat(certificates(told)).hasSize(2);
+        assertThat(certificates(previousBundle)).hasSize(2);
     }
 
     @Test
-    void what_somebody_took_away_is_put_back() throws GeneralSecurityException {
+    void removed_ca_bundle_is_restored() throws GeneralSecurityException {
         first.reconcile(START);
-        var before = objects.caBundle;
-        objects.caBundle = "";
+        var before = cluster.caBundle;
+        cluster.caBundle = "";
 
         first.reconcile(START);
 
-        assertThat(objects.caBundle).isEqualTo(before);
+        assertThat(cluster.caBundle).isEqualTo(before);
     }
 
     @Test
-    void an_authority_that_is_unreadable_is_replaced_at_once() throws GeneralSecurityException {
+    void unreadable_ca_is_replaced_immediately() throws GeneralSecurityException {
         first.reconcile(START);
         second.reconcile(START);
-        objects.update(new SecretBuilder(objects.secret("quorate-webhook").orElseThrow()).withData(
+        cluster.update(new SecretBuilder(cluster.secret("quorate-webhook").orElseThrow()).withData(
                 Map.of("ca.crt", "bm9uZQ==", "ca.key", "bm9uZQ==")).build());
 
         first.reconcile(START);
         second.reconcile(START);
 
-        assertThat(isTrusted(objects.caBundle, first, START)).isTrue();
-        assertThat(isTrusted(objects.caBundle, second, START)).isTrue();
+        assertThat(isTrusted(cluster.caBundle, first, START)).isTrue();
+        assertThat(isTrusted(cluster.caBundle, second, START)).isTrue();
     }
 
     @Test
-    void keys_are_made_once_and_outlast_the_authority() {
-        var made = SharedSecret.bytes(objects, "groups.key");
+    void shared_keys_are_generated_once_and_survive_the_creation_of_the_ca() {
+        var generated = SharedSecret.bytes(cluster, "groups.key");
         first.reconcile(START);
 
-        assertThat(SharedSecret.bytes(objects, "groups.key")).isEqualTo(made);
-        assertThat(SharedSecret.bytes(objects, "other.key")).isNotEqualTo(made);
+        assertThat(SharedSecret.bytes(cluster, "groups.key")).isEqualTo(generated);
+        assertThat(SharedSecret.bytes(cluster, "other.key")).isNotEqualTo(generated);
     }
 
     @Test
-    void what_is_not_installed_is_named() {
-        objects.secret = Optional.empty();
+    void error_for_a_missing_secret_names_it() {
+        cluster.secret = Optional.empty();
 
         assertThatThrownBy(() -> first.reconcile(START))
-                .hasMessage("Secret quorate-webhook is missing: install the chart again");
+                .hasMessage("Secret quorate-webhook is missing, so the operator cannot store its CA and keys. " + "Install the chart again");
     }
 
-    /** An API server where somebody else is quicker, once the Secret was read. */
+    /** Lets another replica act between the read of the Secret and its update. */
     private final class RacingSecretApi implements SecretApi {
         private final Runnable other;
 
@@ -173,25 +173,25 @@ class CertificateRotatorTest {
 
         @Override
         public Optional<Secret> secret(String name) {
-            var read = objects.secret(name);
+            var read = cluster.secret(name);
             other.run();
             return read;
         }
 
         @Override
-        public void update(Secret secret) { objects.update(secret); }
+        public void update(Secret secret) { cluster.update(secret); }
     }
 
     private static boolean isTrusted(String bundle, Replica replica, Instant now) throws GeneralSecurityException {
-        var shown = replica.certificate();
-        shown.checkValidity(Date.from(now));
-        return certificates(bundle).stream().anyMatch(authority -> isSignedBy(authority, shown, now));
+        var certificate = replica.certificate();
+        certificate.checkValidity(Date.from(now));
+        return certificates(bundle).stream().anyMatch(authority -> isSignedBy(authority, certificate, now));
     }
 
-    private static boolean isSignedBy(X509Certificate authority, X509Certificate shown, Instant now) {
+    private static boolean isSignedBy(X509Certificate authority, X509Certificate certificate, Instant now) {
         try {
             authority.checkValidity(Date.from(now));
-            shown.verify(authority.getPublicKey());
+            certificate.verify(authority.getPublicKey());
             return true;
         } catch (GeneralSecurityException e) {
             return false;

@@ -165,7 +165,7 @@
 - {rule: a lost record never lowers the epoch, file: core/rules/Rebuild.java, find: "var epoch = Math.max(before.epoch(), s.floor());", replace: "var epoch = before.epoch();"}
 - {rule: the floor looks at the status, file: core/owners/Situation.java, find: "Math.max(state.shownEpoch(), ", replace: "Math.max(0, "}
 - {rule: the floor looks at what the nodes have voted for, file: core/owners/Situation.java, find: "state.surroundings().testimony().newerEpoch()", replace: "0L"}
-- {rule: who waits for votes that another node has does not do without, file: agents/AgentRegistry.java, find: "w.hasFreeVote() || w.votedFor().equals(node)", replace: "true"}
+- {rule: who waits for votes that another node has does not do without, file: agents/AgentRegistry.java, find: "state.hasFreeVote() || state.votedFor().equals(node)", replace: "true"}
 - {rule: the floor looks at the pods, file: core/owners/Situation.java, find: "floor = Math.max(floor, pod.epoch().orElse(0));", replace: ""}
 - {rule: the floor looks at the allocations, file: core/owners/Situation.java, find: "floor = Math.max(floor, allotted.map(a -> a.epoch() - ahead).orElse(0L));", replace: ""}
 - {rule: what passed the gate goes into a rebuilt record, file: core/rules/Rebuild.java, find: "for (var pod : s.unknowns()) {", replace: "for (var pod : List.<io.quorate.core.state.ObservedPod>of()) {"}
@@ -460,7 +460,7 @@
 - {rule: a replica of the webhook that died keeps no group on its node, file: observe/workload/GateCheck.java, find: "(seen || e.getMessage().contains(WEBHOOK))", replace: "seen"}
 - {rule: the webhook puts on the gate beside others, file: admission/GatePatch.java, find: "gates.stream().noneMatch(g -> g.name().equals(Names.GATE))", replace: "false"}
 - {rule: the webhook lets no pod be evicted from a silent node, file: admission/GatePatch.java, find: "addTolerations(spec.tolerations(), patch);", replace: ""}
-- {rule: callers know an authority before they are shown what it signed, file: serving/CertificateRotator.java, find: "trusted && !isUpToDate(", replace: "!isUpToDate("}
+- {rule: callers know an authority before they are shown what it signed, file: serving/CertificateRotator.java, find: "published && !isUpToDate(", replace: "!isUpToDate("}
 - {rule: a dry run that shows no gate opens nothing, file: observe/workload/GateCheck.java, find: "return gated", replace: "return true"}
 - {rule: a dry run is made again, file: observe/workload/GateCheck.java, find: "nanoTime.getAsLong() - last.at() <", replace: "0 <"}
 # Who goes first where room is short
@@ -576,10 +576,10 @@
 - {rule: a method that selects a node no more is for one that is gone alone, file: observe/node/Fences.java, find: ".filter(f -> !asksAbout(f, node))", replace: ""}
 - {rule: a pending taint change makes a fence read live, file: reconcile/CachedFenceEvaluator.java, find: "|| reader.taint(state, plan, node, methods) != FenceTaint.NOTHING", replace: ""}
 # Who may run a group, as the nodes decide it
-- {rule: a voter that starts anew keeps to what it may have granted a moment ago, file: core/voting/Voter.java, find: "now.plus(word.lockAfterRestart())", replace: "now"}
-- {rule: nor does it forget for how long a node may live by earlier votes, file: core/voting/Voter.java, find: "now.plus(word.lockAfterRestart())", replace: "now.plus(word.lock())"}
-- {rule: an epoch is granted to one node, file: core/voting/Voter.java, find: "var again = same && vote.epoch() == epoch;", replace: "var again = vote.epoch() == epoch;"}
-- {rule: nobody else gets a vote that may count still, file: core/voting/Voter.java, find: "&& (same || gone || isFree(now))", replace: ""}
+- {rule: a voter that starts anew keeps to what it may have granted a moment ago, file: core/voting/Voter.java, find: "now.plus(vote.lockAfterRestart())", replace: "now"}
+- {rule: nor does it forget for how long a node may live by earlier votes, file: core/voting/Voter.java, find: "now.plus(vote.lockAfterRestart())", replace: "now.plus(vote.lock())"}
+- {rule: an epoch is granted to one node, file: core/voting/Voter.java, find: "var renewal = sameHolder && vote.epoch() == epoch;", replace: "var renewal = vote.epoch() == epoch;"}
+- {rule: nobody else gets a vote that may count still, file: core/voting/Voter.java, find: "&& (sameHolder || holderStopped || isFree(now))", replace: ""}
 - {rule: an epoch is sealed once nobody lives by the last grant, file: core/voting/Voter.java, find: "if (!isFree(now)) {", replace: "if (false) {"}
 - {rule: what is sealed is granted to nobody, file: core/voting/Voter.java, find: "vote.epoch() > epoch ? this", replace: "vote.epoch() >= epoch ? this"}
 - {rule: the end of an earlier epoch frees no vote, file: core/voting/Voter.java, find: "vote.isGrantedTo(holder) && vote.epoch() <= epoch", replace: "vote.isGrantedTo(holder)"}
@@ -589,31 +589,31 @@
 - {rule: those that seal have a voter in common with those that grant, file: core/voting/VotingConfig.java, find: "count(votes) > voters.size() - majority()", replace: "count(votes) >= voters.size() - majority()"}
 - {rule: nobody has two votes, file: core/voting/VotingConfig.java, find: "voters.stream().filter(votes::contains).count()", replace: "votes.size()"}
 - {rule: a vote is kept for longer than it counts, file: core/voting/LeaseTiming.java, find: "hold.plus(MARGIN)", replace: "hold"}
-- {rule: who has lost the licence makes room for a later epoch, file: core/voting/LeaseHolder.java, find: "&& (highest <= config.epoch() || now.compareTo(expiresAt()) < 0)", replace: ""}
+- {rule: who has lost the licence makes room for a later epoch, file: core/voting/LeaseHolder.java, find: "&& (highestEpoch <= config.epoch() || now.compareTo(expiresAt()) < 0)", replace: ""}
 - {rule: an answer counts from its own question, file: core/voting/LeaseHolder.java, find: "pendingRequests.get(number)", replace: "pendingRequests.values().stream().findFirst().orElse(null)"}
 - {rule: an epoch that is over does not come back, file: core/voting/LeaseHolder.java, find: "return other.epoch() > config.epoch()", replace: "return !other.equals(config)"}
-- {rule: votes that are split become free for a later epoch, file: core/voting/Voter.java, find: "wants ? epoch : known", replace: "known"}
+- {rule: votes that are split become free for a later epoch, file: core/voting/Voter.java, find: "refreshesHighest ? epoch : knownEpoch", replace: "knownEpoch"}
 - {rule: a later epoch that nobody asks for any more is forgotten, file: core/voting/Voter.java, find: "now.compareTo(highestEpochUntil) < 0 ? highestEpoch : 0", replace: "highestEpoch"}
-- {rule: a later epoch is known as long as somebody asks for it, file: core/voting/Voter.java, find: "question.wantsVote() && epoch >= known", replace: "question.wantsVote() && epoch > known"}
-- {rule: who only looks keeps nobody from asking, file: core/voting/Voter.java, find: "question.wantsVote() && epoch >= known", replace: "epoch >= known"}
-- {rule: a question that comes late does not shorten what a start waits for, file: core/voting/Voter.java, find: "again && vote.lock().compareTo(question.lock()) > 0 ? vote.lock() : question.lock()", replace: "question.lock()"}
+- {rule: a later epoch is known as long as somebody asks for it, file: core/voting/Voter.java, find: "request.wantsVote() && epoch >= knownEpoch", replace: "request.wantsVote() && epoch > knownEpoch"}
+- {rule: who only looks keeps nobody from asking, file: core/voting/Voter.java, find: "request.wantsVote() && epoch >= knownEpoch", replace: "epoch >= knownEpoch"}
+- {rule: a question that comes late does not shorten what a start waits for, file: core/voting/Voter.java, find: "renewal && vote.lock().compareTo(request.lock()) > 0 ? vote.lock() : request.lock()", replace: "request.lock()"}
 - {rule: it takes a majority to let a group run for good, file: core/voting/VotingParticipant.java, find: "h.config().isMajority(permanentVoters)", replace: "!permanentVoters.isEmpty()"}
 - {rule: a vote that was asked for some seconds is none for good, file: core/voting/VotingParticipant.java, find: "|| number - firstPermanentRequest.getAsLong() < 0", replace: ""}
-- {rule: a refusal is no vote for good, file: core/voting/VotingParticipant.java, find: "if (!yes || !known ||", replace: "if (!known ||"}
-- {rule: a vote for good that was asked for an earlier epoch is none for this one, file: core/voting/VotingParticipant.java, find: "|| !known ||", replace: "||"}
+- {rule: a refusal is no vote for good, file: core/voting/VotingParticipant.java, find: "if (!granted || !pending ||", replace: "if (!pending ||"}
+- {rule: a vote for good that was asked for an earlier epoch is none for this one, file: core/voting/VotingParticipant.java, find: "|| !pending ||", replace: "||"}
 - {rule: what a node may have forgotten gets no vote, file: core/voting/VotingParticipant.java, find: "persistentState().equals(VoterState.NONE) ?", replace: "false ?"}
-- {rule: nothing is sealed while somebody has the vote, file: core/voting/VotingParticipant.java, find: "sealedEpoch < epoch && answer.granted()", replace: "sealedEpoch < epoch"}
-- {rule: who ends asks for votes that last, file: core/voting/VotingParticipant.java, find: "new VoteRequest(q.requester(), q.epoch(), PersistedVote.NO_EXPIRY, q.wantsVote())", replace: "q"}
+- {rule: nothing is sealed while somebody has the vote, file: core/voting/VotingParticipant.java, find: "sealedEpoch < epoch && response.granted()", replace: "sealedEpoch < epoch"}
+- {rule: who ends asks for votes that last, file: core/voting/VotingParticipant.java, find: "new VoteRequest(request.requester(), request.epoch(), PersistedVote.NO_EXPIRY, request.wantsVote())", replace: "request"}
 
 # What agents are told
-- {rule: while an epoch lasts nobody else gets a vote, file: agents/AssignmentPlanner.java, find: "before.filter(l -> l.epoch() == record.epoch())", replace: "Optional.<VotingConfig>empty()"}
+- {rule: while an epoch lasts nobody else gets a vote, file: agents/AssignmentPlanner.java, find: "previous.filter(cfg -> cfg.epoch() == record.epoch())", replace: "Optional.<VotingConfig>empty()"}
 - {rule: a group without agents on all owners runs without votes, file: agents/AssignmentPlanner.java, find: "members.keySet().containsAll(record.owners())", replace: "members.size() >= record.owners().size()"}
 - {rule: two owners have no votes, file: agents/AssignmentPlanner.java, find: "record.owners().size() >= VotingConfig.MIN_VOTERS", replace: "true"}
 - {rule: a group that is to run on without quorum has no votes, file: agents/AssignmentPlanner.java, find: "&& quorum.onLoss() == QuorumPolicy.OnLoss.SUSPEND", replace: ""}
-- {rule: a group that may run with half of its nodes has no votes, file: agents/AssignmentPlanner.java, find: "&& !half &&", replace: "&&"}
+- {rule: a group that may run with half of its nodes has no votes, file: agents/AssignmentPlanner.java, find: "&& !halfSuffices &&", replace: "&&"}
 - {rule: what stops runs by votes until it has stopped, file: agents/AssignmentPlanner.java, find: "|| !admittedPods(record, claim).isEmpty()", replace: ""}
-- {rule: who votes is told though it is an owner no more, file: agents/AssignmentPlanner.java, find: "flatMap(l -> l.voters().stream()).map(Member::node).forEach(nodes::add);", replace: "toList();"}
-- {rule: who voted first votes until others do, file: agents/AssignmentPlanner.java, find: "Stream.concat(Stream.of(l), record.mandate().flatMap(VotingRecord::config).stream())", replace: "Stream.of(l)"}
+- {rule: who votes is told though it is an owner no more, file: agents/AssignmentPlanner.java, find: "flatMap(cfg -> cfg.voters().stream()).map(Member::node).forEach(nodes::add);", replace: "toList();"}
+- {rule: who voted first votes until others do, file: agents/AssignmentPlanner.java, find: "Stream.concat(Stream.of(cfg), record.mandate().flatMap(VotingRecord::config).stream())", replace: "Stream.of(cfg)"}
 - {rule: votes that did not arrive are not tried again at once, file: agents/AgentRegistry.java, find: "&& connectivity.isBackoffOver(uid)", replace: ""}
 - {rule: votes that were withdrawn are tried again only where nodes reach each other, file: agents/AgentRegistry.java, find: "active.filter(SyncRequest.GroupState::reachesMajority).isPresent()", replace: "true"}
 - {rule: a group that is to run without votes gets an epoch without, file: agents/AgentRegistry.java, find: "!AssignmentPlanner.usesVotes(g.declared(), record)", replace: "false"}
@@ -621,28 +621,28 @@
 - {rule: no new epoch begins while its pod stops, file: core/rules/NewVoters.java, find: "&& ClaimReview.underWay(s).isEmpty()", replace: ""}
 - {rule: a node keeps what it has promised until there is a later epoch, file: agents/AgentSyncHandler.java, find: "orElse(0) > g.epoch()", replace: "orElse(0) >= g.epoch()"}
 - {rule: what an operator has not looked at yet is not gone, file: agents/AgentSyncHandler.java, find: "leader.isDeleted(g.name(), g.uid())", replace: "true"}
-- {rule: a second machine does not speak for a node, file: agents/AgentSyncHandler.java, find: "if (refusal.isEmpty()) {", replace: "if (true) {"}
+- {rule: a second machine does not speak for a node, file: agents/AgentSyncHandler.java, find: "if (rejection.isEmpty()) {", replace: "if (true) {"}
 - {rule: the token of somebody else is that of no agent, file: agents/AgentTokens.java, find: ".filter(u -> agentUser.equals(u.getUsername()))", replace: ""}
 - {rule: a token for somebody else says nothing here, file: agents/AgentTokens.java, find: ".filter(_ -> status.getAudiences().contains(AUDIENCE))", replace: ""}
 - {rule: a new operator learns by whose votes a group runs, file: agents/AgentRegistry.java, find: ".or(() -> reportedConfig(uid, record)).or(group::config)", replace: ".or(group::config)"}
-- {rule: who has lost his disk has sealed nothing, file: agents/AgentRegistry.java, find: "filter(h -> h.agent().member().equals(voter))", replace: "filter(_ -> true)"}
-- {rule: only who has sealed the epoch itself counts, file: agents/AgentRegistry.java, find: "g -> g.sealedEpoch() >= l.epoch()", replace: "g -> g.sealedEpoch() > 0"}
-- {rule: who was not heard for long is not free, file: agents/AgentRegistry.java, find: "l.isSealQuorum(Lists.filter(l.voters(), connectivity::syncedRecently)", replace: "l.isSealQuorum(l.voters()"}
-- {rule: no new epoch is due while most that are to vote are silent, file: agents/AgentRegistry.java, find: "next.filter(l -> l.isMajority(Lists.filter(l.voters(), connectivity::syncedRecently)))", replace: "next"}
+- {rule: who has lost his disk has sealed nothing, file: agents/AgentRegistry.java, find: "filter(state -> state.agent().member().equals(voter))", replace: "filter(_ -> true)"}
+- {rule: only who has sealed the epoch itself counts, file: agents/AgentRegistry.java, find: "g -> g.sealedEpoch() >= cfg.epoch()", replace: "g -> g.sealedEpoch() > 0"}
+- {rule: who was not heard for long is not free, file: agents/AgentRegistry.java, find: "cfg.isSealQuorum(Lists.filter(cfg.voters(), connectivity::syncedRecently)", replace: "cfg.isSealQuorum(cfg.voters()"}
+- {rule: no new epoch is due while most that are to vote are silent, file: agents/AgentRegistry.java, find: "next.filter(cfg -> cfg.isMajority(Lists.filter(cfg.voters(), connectivity::syncedRecently)))", replace: "next"}
 - {rule: no new epoch is due while the active node is silent, file: agents/AgentRegistry.java, find: "|| record.claim().map(Claim::node).filter(this::syncedRecently).isEmpty()", replace: ""}
-- {rule: what voters said before a node had its votes does not make it apart, file: agents/AgentRegistry.java, find: "&& connectivity.syncedAfter(v, heard.agent().member())", replace: ""}
+- {rule: what voters said before a node had its votes does not make it apart, file: agents/AgentRegistry.java, find: "&& connectivity.syncedAfter(v, agentState.agent().member())", replace: ""}
 - {rule: a kubelet that was never heard has its time, file: core/owners/Situation.java, find: "n.standing(state.grace()).unseen() ||", replace: ""}
-- {rule: a higher epoch shortens no vote, file: core/voting/Voter.java, find: "Collections.max(List.of(now.plus(lock), before))", replace: "now.plus(lock)"}
-- {rule: who said too early that its vote is free is asked again, file: agents/AgentRegistry.java, find: "&& !connectivity.syncedAfter(v, h.agent().member())", replace: "&& false"}
-- {rule: nobody is asked again while the active node has no votes, file: agents/AgentRegistry.java, find: ".filter(h -> reports(uid, h.agent().member(), SyncRequest.GroupState::leaseHeld))", replace: ""}
+- {rule: a higher epoch shortens no vote, file: core/voting/Voter.java, find: "Collections.max(List.of(now.plus(lock), earlierLockEnd))", replace: "now.plus(lock)"}
+- {rule: who said too early that its vote is free is asked again, file: agents/AgentRegistry.java, find: "&& !connectivity.syncedAfter(v, state.agent().member())", replace: "&& false"}
+- {rule: nobody is asked again while the active node has no votes, file: agents/AgentRegistry.java, find: ".filter(state -> reports(uid, state.agent().member(), SyncRequest.GroupState::leaseHeld))", replace: ""}
 - {rule: who says that he has lost his votes is there, file: agents/AgentRegistry.java, find: ".filter(SyncRequest.GroupState::leaseHeld)", replace: ""}
-- {rule: what was promised for good is over only where nothing runs, file: core/voting/Voter.java, find: "vote.holder().filter(h -> h.node().equals(settled.get(vote.epoch()))).isPresent();", replace: "true;"}
-- {rule: a vote that can be asked for again is kept until it runs out, file: core/voting/Voter.java, find: "var gone = vote.isPermanent() &&", replace: "var gone ="}
-- {rule: whom a vote for good is passed on to lives by it as long as by any other, file: core/voting/Voter.java, find: "gone ? now : Collections", replace: "Collections"}
+- {rule: what was promised for good is over only where nothing runs, file: core/voting/Voter.java, find: "vote.holder().filter(h -> h.node().equals(settledEpochs.get(vote.epoch()))).isPresent();", replace: "true;"}
+- {rule: a vote that can be asked for again is kept until it runs out, file: core/voting/Voter.java, find: "var holderStopped = vote.isPermanent() &&", replace: "var holderStopped ="}
+- {rule: whom a vote for good is passed on to lives by it as long as by any other, file: core/voting/Voter.java, find: "holderStopped ? now : Collections", replace: "Collections"}
 - {rule: voters hear of the end of an epoch only once nothing runs there, file: agents/AssignmentPlanner.java, find: ".filter(d -> record.unsettled(i -> i.node().equals(d.to())).isEmpty())", replace: ""}
-- {rule: a lost node whose agent this operator never heard votes as it did before, file: agents/AssignmentPlanner.java, find: "record.mandate().flatMap(VotingRecord::config).stream(), before.stream()", replace: "record.mandate().flatMap(VotingRecord::config).stream(), Stream.<VotingConfig>empty()"}
-- {rule: an epoch that is over is followed by another, file: wire/Assignment.java, find: "over ? epoch + 1 : epoch", replace: "epoch"}
-- {rule: a node whose votes were withdrawn gets no others, file: agents/AssignmentPlanner.java, find: "runs.filter(_ -> !withdrawn)", replace: "runs"}
+- {rule: a lost node whose agent this operator never heard votes as it did before, file: agents/AssignmentPlanner.java, find: "record.mandate().flatMap(VotingRecord::config).stream(), previous.stream()", replace: "record.mandate().flatMap(VotingRecord::config).stream(), Stream.<VotingConfig>empty()"}
+- {rule: an epoch that is over is followed by another, file: wire/Assignment.java, find: "released ? epoch + 1 : epoch", replace: "epoch"}
+- {rule: a node whose votes were withdrawn gets no others, file: agents/AssignmentPlanner.java, find: "runningClaim.filter(_ -> !withdrawn)", replace: "runningClaim"}
 
 # What is proven by votes that are withheld
 - {rule: only what its node halts has stopped without votes, file: core/owners/Situation.java, find: "m -> m.guards(instance)", replace: "_ -> true"}
@@ -660,13 +660,13 @@
 - {rule: who waits long before it leaves a node does so, file: core/state/GroupState.java, find: "&& !declared.failover().patient()", replace: ""}
 - {rule: an epoch that was sealed is used up, file: core/rules/ClaimReview.java, find: "if (sealed(record, claim)) {", replace: "if (false) {"}
 - {rule: a kubelet that answers has its time to stop what nobody may have halted, file: core/proof/Settlement.java, find: "!s.outlives(instance.node()) ||", replace: "true ||"}
-- {rule: what others have sealed never runs again, file: wire/Assignment.java, find: "|| epochToSeal >= before.epoch()", replace: ""}
-- {rule: what a node is told late counts no more, file: wire/Assignment.java, find: "|| epoch < before.epoch()", replace: ""}
-- {rule: what ran without votes runs on until there are some, file: wire/Assignment.java, find: "now.filter(p -> p.expiresAt().isPositive())", replace: "now"}
-- {rule: what may have been replaced gets no permit for ever, file: wire/Assignment.java, find: ".filter(p -> here || p.hasExpiry())", replace: ""}
-- {rule: what ran for good under an earlier epoch runs for a while at most, file: wire/Assignment.java, find: ".filter(_ -> before.isPermanent())", replace: ".filter(_ -> false)"}
-- {rule: what was promised for good was for that epoch, file: core/voting/VotingParticipant.java, find: "same ? permanentVoters : Set.of()", replace: "permanentVoters"}
+- {rule: what others have sealed never runs again, file: wire/Assignment.java, find: "|| epochToSeal >= previous.epoch()", replace: ""}
+- {rule: what a node is told late counts no more, file: wire/Assignment.java, find: "|| epoch < previous.epoch()", replace: ""}
+- {rule: what ran without votes runs on until there are some, file: wire/Assignment.java, find: "offered.filter(p -> p.expiresAt().isPositive())", replace: "offered"}
+- {rule: what may have been replaced gets no permit for ever, file: wire/Assignment.java, find: ".filter(p -> admitted || p.hasExpiry())", replace: ""}
+- {rule: what ran for good under an earlier epoch runs for a while at most, file: wire/Assignment.java, find: ".filter(_ -> previous.isPermanent())", replace: ".filter(_ -> false)"}
+- {rule: what was promised for good was for that epoch, file: core/voting/VotingParticipant.java, find: "sameEpoch ? permanentVoters : Set.of()", replace: "permanentVoters"}
 - {rule: votes for another epoch permit nothing, file: wire/Assignment.java, find: "holder.filter(h -> h.config().epoch() == epoch)", replace: "holder"}
-- {rule: a lost letter is no reason to do without votes, file: agents/PeerConnectivity.java, find: "there.filter(t -> now.minus(t).compareTo(VOTE_ROUND) >= 0).isPresent()", replace: "there.isPresent()"}
-- {rule: a few disturbances in weeks do not add up, file: agents/PeerConnectivity.java, find: "now.minus(before.since()).compareTo(twice) >= 0", replace: "false"}
+- {rule: a lost letter is no reason to do without votes, file: agents/PeerConnectivity.java, find: "majoritySyncedAt.filter(t -> now.minus(t).compareTo(VOTE_ROUND) >= 0).isPresent()", replace: "majoritySyncedAt.isPresent()"}
+- {rule: a few disturbances in weeks do not add up, file: agents/PeerConnectivity.java, find: "now.minus(before.since()).compareTo(doubled) >= 0", replace: "false"}
 - {rule: only who is heard after the loss shows that the nodes are there, file: agents/PeerConnectivity.java, find: ".filter(v -> lastSync.getOrDefault(v, Duration.ZERO).compareTo(since) >= 0)", replace: ""}

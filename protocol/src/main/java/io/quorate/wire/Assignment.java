@@ -12,25 +12,26 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a node is told of one group that lists it.
+ * The operator's instructions to one node's agent about one group that lists the node.
  *
- * @param groupUid its uid
- * @param name its namespace and name, as in {@code shop/orders-db}
- * @param key that only the group's owners have
- * @param peers where their agents listen
- * @param epoch of the last claim, on whatever node
- * @param config by whose votes this node is to run the group. Without one, what was let through runs as it would without agents
- * @param withdrawn whether votes count no more under that epoch: what was let through runs as it would without agents
- * @param epochToSeal up to which epoch nobody is to run the group any more; 0 if that is not asked for
- * @param settledEpochs earlier epochs and their nodes, where that ran before, and nothing runs any more
- * @param pods that were let through to this node under that epoch, by uid
+ * @param name the group's namespace and name, as in {@code shop/orders-db}
+ * @param key the HMAC key for the group's vote messages, which only the group's nodes receive
+ * @param peers the UDP address of the agent on each of the group's nodes, including this one
+ * @param epoch the epoch of the group's latest claim, on any node
+ * @param config the quorum lease under which this node runs the group. If it is empty, the node only votes, or runs
+ *     {@code pods} without self-fencing
+ * @param withdrawn whether the operator has turned votes off for this epoch, so that {@code pods} run without
+ *     self-fencing
+ * @param epochToSeal the epoch up to which the node is asked to seal, or 0
+ * @param settledEpochs earlier epochs whose pods are proven stopped, each with the node that ran them
+ * @param pods the UIDs of the pods that the operator has admitted to this node under this epoch
  */
 public record Assignment(String groupUid, String name, String key, Map<Member, InetSocketAddress> peers, long epoch,
         Optional<VotingConfig> config, boolean withdrawn, long epochToSeal, Map<Long, String> settledEpochs, Set<String> pods) {
 
     public Assignment {
         if (key.isEmpty()) {
-            throw new IllegalArgumentException("group " + groupUid + " has an empty key");
+            throw new IllegalArgumentException("The assignment of group " + groupUid + " is rejected because its HMAC key is empty");
         }
         peers = Map.copyOf(peers);
         settledEpochs = Map.copyOf(settledEpochs);
@@ -38,80 +39,87 @@ public record Assignment(String groupUid, String name, String key, Map<Member, I
     }
 
     /**
-     * What counts once it is told again. Under the same epoch an operator that has just begun has not heard of all agents yet: what was
-     * told of them counts. One that has ended, and does not know it, can't take back that votes do not count.
+     * Merges a newer assignment into this one. Within an epoch, known peers are kept, because a newly started operator
+     * has not heard from every agent yet. A withdrawal is also kept, so that a former leader cannot undo it.
      */
     public Assignment updatedBy(Assignment next) {
         if (epoch != next.epoch) {
             return next;
         }
-        var all = new HashMap<>(peers);
-        all.putAll(next.peers);
-        var without = withdrawn || next.withdrawn;
-        return new Assignment(next.groupUid, next.name, next.key, all, next.epoch, next.config.filter(_ -> !without),
-                without,
+        var allPeers = new HashMap<>(peers);
+        allPeers.putAll(next.peers);
+        var isWithdrawn = withdrawn || next.withdrawn;
+        return new Assignment(next.groupUid, next.name, next.key, allPeers, next.epoch, next.config.filter(_ -> !isWithdrawn),
+                isWithdrawn,
                 next.epochToSeal, next.settledEpochs, next.pods);
     }
 
-    /** Who runs a group by votes goes on to do so until he is told that they do not count: others rest on it. */
+    /**
+     * Restores the holder's config if the operator sent none for the same epoch. A node keeps self-fencing until votes
+     * are explicitly withdrawn, because a failover may rely on it.
+     */
     public Assignment retainingConfig(Optional<LeaseHolder> holder) {
         return config.isPresent() || withdrawn || pods.isEmpty()
                 ? this
                 : new Assignment(groupUid, name, key, peers, epoch,
                         holder.filter(h -> !h.released()).map(LeaseHolder::config)
-                                .filter(l -> l.epoch() == epoch),
+                                .filter(cfg -> cfg.epoch() == epoch),
                         false, epochToSeal, settledEpochs, pods);
     }
 
     /**
-     * The last epoch that this node knows of. If it is to run the group under one that it has said to be over, as when the group's
-     * record was lost, another has to begin: the others believe that nothing runs under this one.
+     * Returns the highest epoch to report to the operator. If the node is assigned an epoch that it has already
+     * released, for example after the group's record was lost, it reports the next one. That forces a new epoch,
+     * because the voters assume that nothing runs under the released one.
      *
-     * @param voted the last one that it gave its vote for
+     * @param votedEpoch the epoch of this node's latest vote
      */
-    public long latestEpoch(Optional<LeaseHolder> holder, long voted) {
-        var over = config.isPresent() && holder.filter(h -> h.released() && h.config().epoch() == epoch).isPresent();
-        return Math.max(over ? epoch + 1 : epoch, voted);
+    public long latestEpoch(Optional<LeaseHolder> holder, long votedEpoch) {
+        var released = config.isPresent() && holder.filter(h -> h.released() && h.config().epoch() == epoch).isPresent();
+        return Math.max(released ? epoch + 1 : epoch, votedEpoch);
     }
 
     /**
-     * What the group's pods are permitted here now; empty if it is not to run here at all.
+     * Returns the permit that the group's pods can get on this node now, or empty if the group is not assigned to run
+     * here.
      *
-     * @param boot of this machine
-     * @param holder what this node has votes for
-     * @param forGood whether it has votes that never run out
+     * @param bootId the boot ID of this machine
+     * @param holder this node's lease state for the group
+     * @param permanent whether the node has a permanent lease
      */
-    public Optional<Permit> permit(String boot, Optional<LeaseHolder> holder, boolean forGood) {
-        var until = config.isPresent() && !forGood
+    public Optional<Permit> permit(String bootId, Optional<LeaseHolder> holder, boolean permanent) {
+        var expiresAt = config.isPresent() && !permanent
                 ? holder.filter(h -> h.config().epoch() == epoch).map(LeaseHolder::expiresAt)
                 : Optional.of(config.isEmpty() ? Permit.UNLIMITED : Permit.PERMANENT).filter(_ -> !pods.isEmpty());
-        return until.map(t -> new Permit(groupUid, epoch, boot, t, false));
+        return expiresAt.map(t -> new Permit(groupUid, epoch, bootId, t, false));
     }
 
     /**
-     * What a pod that was started is permitted next. Empty if nothing new is known: what was permitted last holds up to its end. So it
-     * is after a start of the agent, and while a group that runs without votes is to get used to them.
+     * Returns the next permit of a started pod, or empty if its previous permit stays in force. The latter happens
+     * after an agent restart, and while a group that ran without votes waits for its first lease.
      *
-     * @param now what the group's pods are permitted here now
-     * @param uptime of this machine
+     * @param offered the result of {@link #permit}
+     * @param uptime the time since this machine booted
      */
-    public Optional<Permit> nextPermit(String pod, Permit before, Optional<Permit> now, Duration uptime) {
-        if (before.revoked() || epoch < before.epoch()) {
+    public Optional<Permit> nextPermit(String pod, Permit previous, Optional<Permit> offered, Duration uptime) {
+        if (previous.revoked() || epoch < previous.epoch()) {
             return Optional.empty();
         }
-        var here = pods.contains(pod);
-        if (!here && (epoch > before.epoch() || epochToSeal >= before.epoch())) {
-            return Optional.of(before.asRevoked());
+        var admitted = pods.contains(pod);
+        if (!admitted && (epoch > previous.epoch() || epochToSeal >= previous.epoch())) {
+            return Optional.of(previous.asRevoked());
         }
-        if (before.isPermanent() && epoch == before.epoch()) {
+        if (previous.isPermanent() && epoch == previous.epoch()) {
             return Optional.empty();
         }
-        // What runs on under a later epoch keeps the permit that it has until there are votes for that one.
-        return now.filter(p -> p.expiresAt().isPositive())
-                // An earlier one of this epoch may have been replaced already.
-                .filter(p -> here || p.hasExpiry())
-                .filter(p -> p.hasExpiry() || !before.hasExpiry() || p.epoch() > before.epoch() || withdrawn
+        // A pod that continues under a higher epoch keeps its previous permit until that epoch has a lease.
+        return offered.filter(p -> p.expiresAt().isPositive())
+                // A pod that is no longer listed may already have a replacement, so it gets no unlimited permit.
+                .filter(p -> admitted || p.hasExpiry())
+                // Within an epoch, an expiring permit becomes unlimited only by a withdrawal or a permanent lease.
+                .filter(p -> p.hasExpiry() || !previous.hasExpiry() || p.epoch() > previous.epoch() || withdrawn
                         || config.isPresent())
-                .or(() -> Optional.of(before.withExpiry(uptime.plus(LeaseTiming.PERMANENT_LEASE_GRACE))).filter(_ -> before.isPermanent()));
+                // A permanent lease of an earlier epoch ends after a grace period.
+                .or(() -> Optional.of(previous.withExpiry(uptime.plus(LeaseTiming.PERMANENT_LEASE_GRACE))).filter(_ -> previous.isPermanent()));
     }
 }

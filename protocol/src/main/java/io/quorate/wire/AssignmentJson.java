@@ -19,10 +19,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A {@link Assignment} as it is written down.
+ * The JSON form of an {@link Assignment}, which the operator sends and the agent stores. The keys must not change.
  *
- * @param schema changes only with what older versions must not touch
- * @param config null if the group is not to run here, or runs without one
+ * @param schema the format version. It changes only if older versions must reject the document
+ * @param group {@link Assignment#groupUid}
+ * @param owners {@link Assignment#peers}
+ * @param config null if the group does not run on this node, or runs without votes
+ * @param sealed {@link Assignment#epochToSeal}
+ * @param settled {@link Assignment#settledEpochs}
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record AssignmentJson(int schema, String group, String name, String key, List<Owner> owners, long epoch,
@@ -30,26 +34,30 @@ public record AssignmentJson(int schema, String group, String name, String key, 
 
     private static final int SCHEMA = 1;
 
-    /** @param address of the node, as numbers: nobody is asked for a name */
+    /**
+     * A peer's identity and UDP endpoint.
+     *
+     * @param address an IP address literal, so that voting does not depend on DNS
+     */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Owner(String node, long number, String address, int port) {}
 
-    /** The same duty gives the same text. */
-    public static String write(Assignment duty) {
-        return Json.write(of(duty));
+    /** Serializes an assignment. Equal assignments yield identical text. */
+    public static String write(Assignment assignment) {
+        return Json.write(of(assignment));
     }
 
-    static AssignmentJson of(Assignment duty) {
-        return new AssignmentJson(SCHEMA, duty.groupUid(), duty.name(), duty.key(), duty.peers().entrySet().stream()
+    static AssignmentJson of(Assignment assignment) {
+        return new AssignmentJson(SCHEMA, assignment.groupUid(), assignment.name(), assignment.key(), assignment.peers().entrySet().stream()
                 .map(o -> new Owner(o.getKey().node(), o.getKey().number(), o.getValue().getAddress().getHostAddress(),
                         o.getValue().getPort()))
-                .sorted(Comparator.comparing(Owner::node).thenComparingLong(Owner::number)).toList(), duty.epoch(),
-                duty.config().map(VotingConfigJson::of).orElse(null), duty.withdrawn(), duty.epochToSeal(),
-                new TreeMap<>(duty.settledEpochs()),
-                new TreeSet<>(duty.pods()));
+                .sorted(Comparator.comparing(Owner::node).thenComparingLong(Owner::number)).toList(), assignment.epoch(),
+                assignment.config().map(VotingConfigJson::of).orElse(null), assignment.withdrawn(), assignment.epochToSeal(),
+                new TreeMap<>(assignment.settledEpochs()),
+                new TreeSet<>(assignment.pods()));
     }
 
-    /** @throws IllegalArgumentException if it is not whole, or of a later version */
+    /** @throws IllegalArgumentException if the text is malformed or incomplete, or has an unsupported schema */
     public static Assignment read(String text) {
         try {
             return Json.read(text, new TypeReference<AssignmentJson>() {
@@ -59,14 +67,14 @@ public record AssignmentJson(int schema, String group, String name, String key, 
         }
     }
 
-    /** @throws IllegalArgumentException if it is not whole, or of a later version */
+    /** @throws IllegalArgumentException if a required field is missing or the schema is unsupported */
     Assignment toAssignment() {
         if (schema != SCHEMA) {
-            throw new IllegalArgumentException("schema " + schema + "; this version knows " + SCHEMA);
+            throw new IllegalArgumentException("The assignment is rejected because it has schema " + schema + " and this version of Quorate supports only schema " + SCHEMA);
         }
         if (group == null || name == null || key == null || owners == null || pods == null
                 || owners.stream().anyMatch(o -> o == null || o.node() == null || o.address() == null)) {
-            throw new IllegalArgumentException("a field is missing");
+            throw new IllegalArgumentException("The assignment is rejected because a required field is missing");
         }
         return new Assignment(group, name, key, owners.stream().collect(Collectors.toMap(
                 o -> new Member(o.node(), o.number()),

@@ -13,36 +13,41 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What an agent says each time it asks what there is to do. Its node's name is none of it: that the API server knows.
+ * The body of an agent's long poll, in which it reports its state and asks for its assignments. It has no node name,
+ * because the operator takes that from the agent's ServiceAccount token. The JSON keys must not change.
  *
- * @param number by which the node's disk is known
- * @param address where other agents reach it, as numbers
- * @param knownVersion the version of what it was told last; "" at first
- * @param groups of which anything is on its disk
- * @param error why it can't write down what it is told; null if it can, or is of an earlier version
+ * @param number the agent's {@link io.quorate.core.voting.Member#number}
+ * @param address the IP address at which other agents reach this one
+ * @param port the UDP port for vote messages
+ * @param knownVersion the {@link SyncResponse#version} that the agent last applied; empty after a start
+ * @param groups the groups for which the agent has an assignment
+ * @param error why the agent cannot serve groups, such as a full disk; null if it can, or if its version does not
+ *     report errors
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record SyncRequest(long number, String address, int port, @JsonProperty("known") String knownVersion, List<GroupState> groups,
         @JsonProperty("trouble") String error) {
 
     /**
-     * A group that an agent knows of.
+     * An agent's state for one group.
      *
-     * @param name its namespace and name, as in {@code shop/orders-db}
-     * @param epoch the last one that it was told of, or gave its vote for
-     * @param configJson by which it is to run the group, or null: a new operator learns it here
-     * @param leaseHeld whether it has the votes for that
-     * @param guardedPods uids of the pods that it halts once it has not
-     * @param unguardedPods uids of those that it does not halt any more
-     * @param votedFor the node that has its own vote now, or ""
-     * @param sealedEpoch up to which epoch its node has promised that nobody runs the group
-     * @param majorityReachable whether most others answer it; null if it was not to run the group, or is of an earlier version
+     * @param name the group's namespace and name, as in {@code shop/orders-db}
+     * @param epoch the highest epoch that the agent was assigned or has voted for
+     * @param configJson the config under which the node runs the group, or null. A new operator learns the config from
+     *     it
+     * @param leaseHeld whether the node has a valid lease under that config
+     * @param guardedPods the UIDs of the pods whose cgroups are frozen when that lease expires
+     * @param unguardedPods the UIDs of the group's other started pods
+     * @param votedFor the node to which this node's vote is locked; empty if the vote is free
+     * @param sealedEpoch the highest epoch that this node has sealed
+     * @param majorityReachable whether a majority of the voters responds; null if the node is not a lease holder, or if
+     *     the agent's version does not report it
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record GroupState(String uid, String name, long epoch, @JsonProperty("licence") VotingConfigJson configJson, @JsonProperty("held") boolean leaseHeld, @JsonProperty("guards") Set<String> guardedPods,
             @JsonProperty("loose") Set<String> unguardedPods, @JsonProperty("vote") String votedFor, @JsonProperty("sealed") long sealedEpoch, @JsonProperty("reaches") Boolean majorityReachable) {
 
-        /** Whether nobody has its vote now. */
+        /** Returns whether no node relies on this node's vote. */
         public boolean hasFreeVote() { return votedFor.isEmpty(); }
 
         public boolean reachesMajority() { return Boolean.TRUE.equals(majorityReachable); }
@@ -50,27 +55,26 @@ public record SyncRequest(long number, String address, int port, @JsonProperty("
         public Optional<VotingConfig> config() { return Optional.ofNullable(configJson).map(VotingConfigJson::toConfig); }
     }
 
-    /** @throws IllegalArgumentException if it is no report, or its address is no address */
+    /** @throws IllegalArgumentException if the text is malformed or a required field is missing */
     public static SyncRequest read(String text) {
         try {
-            var report = Json.read(text, new TypeReference<SyncRequest>() {
+            var request = Json.read(text, new TypeReference<SyncRequest>() {
             });
-            if (report.knownVersion() == null || report.address() == null || report.groups() == null || report.groups()
+            if (request.knownVersion() == null || request.address() == null || request.groups() == null || request.groups()
                     .stream().anyMatch(g -> g == null || g.uid() == null || g.name() == null || g.guardedPods() == null
                             || g.unguardedPods() == null || g.votedFor() == null)) {
-                throw new IllegalArgumentException("a field is missing");
+                throw new IllegalArgumentException("A required field is missing");
             }
-            return report;
+            return request;
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(Json.words(e), e);
         }
     }
 
-    public SyncRequest withError(String other) {
-        return new SyncRequest(number, address, port, knownVersion, groups, other);
+    public SyncRequest withError(String newError) {
+        return new SyncRequest(number, address, port, knownVersion, groups, newError);
     }
 
-    /** By uid. */
     public Map<String, GroupState> groupsByUid() {
         return groups.stream().collect(Collectors.toMap(GroupState::uid, g -> g, (_, last) -> last));
     }

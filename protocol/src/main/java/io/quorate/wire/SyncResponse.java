@@ -11,30 +11,33 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * What an agent is answered.
+ * The operator's response to a {@link SyncRequest}. The JSON keys must not change.
  *
- * @param version of this answer, for the next question
- * @param address of the replica that answers, as in {@code 10.1.2.3:8443}: a Service may lead the next question to another
- * @param groups what its node is to know of each
- * @param unassignedGroups uids of groups of which it is to keep nothing, as they went on without this node
- * @param deletedGroups the same, as they do not exist any more
+ * @param version identifies this set of assignments. The agent sends it back, and the next long poll waits for a
+ *     different one
+ * @param address the address of the responding replica, as in {@code 10.1.2.3:8443}. The agent needs it because the
+ *     Service may route its next request to a standby
+ * @param groups all assignments of the agent's node
+ * @param unassignedGroups the UIDs of groups that have moved to a higher epoch without this node. The agent deletes its
+ *     state for them
+ * @param deletedGroups the UIDs of groups that no longer exist. The agent deletes its state for them, too
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record SyncResponse(String version, String address, List<AssignmentJson> groups, @JsonProperty("over") List<String> unassignedGroups,
         @JsonProperty("gone") List<String> deletedGroups) {
 
-    public static SyncResponse of(InetSocketAddress here, String version, Collection<Assignment> duties,
-            List<String> over,
-            List<String> gone) {
-        return new SyncResponse(version, hostAndPort(here), duties.stream().map(AssignmentJson::of).toList(), over, gone);
+    public static SyncResponse of(InetSocketAddress replica, String version, Collection<Assignment> assignments,
+            List<String> unassignedGroups,
+            List<String> deletedGroups) {
+        return new SyncResponse(version, hostAndPort(replica), assignments.stream().map(AssignmentJson::of).toList(), unassignedGroups, deletedGroups);
     }
 
-    private static String hostAndPort(InetSocketAddress here) {
-        var host = here.getAddress().getHostAddress();
-        return (here.getAddress() instanceof Inet6Address ? "[" + host + "]" : host) + ":" + here.getPort();
+    private static String hostAndPort(InetSocketAddress replica) {
+        var host = replica.getAddress().getHostAddress();
+        return (replica.getAddress() instanceof Inet6Address ? "[" + host + "]" : host) + ":" + replica.getPort();
     }
 
-    /** @throws IllegalArgumentException if it is none */
+    /** @throws IllegalArgumentException if the text is malformed */
     public static SyncResponse read(String text) {
         try {
             return Json.read(text, new TypeReference<SyncResponse>() {
@@ -44,7 +47,7 @@ public record SyncResponse(String version, String address, List<AssignmentJson> 
         }
     }
 
-    /** @throws IllegalArgumentException if one is not whole, or of a later version */
+    /** @throws IllegalArgumentException if an assignment is incomplete or has an unsupported schema */
     public List<Assignment> assignments() {
         return groups.stream().map(AssignmentJson::toAssignment).toList();
     }

@@ -7,16 +7,16 @@ import io.quorate.core.voting.VotingConfig;
 import java.time.Duration;
 import java.util.List;
 
-/** A {@link VotingConfig} as it is written down. Times are in milliseconds. */
+/** The JSON form of a {@link VotingConfig}, with times in milliseconds. The keys must not change. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record VotingConfigJson(long epoch, List<Member> voters, long hold, long lock) {
 
-    public static VotingConfigJson of(VotingConfig licence) {
-        return new VotingConfigJson(licence.epoch(), licence.voters(), licence.timing().hold().toMillis(),
-                licence.timing().lock().toMillis());
+    public static VotingConfigJson of(VotingConfig config) {
+        return new VotingConfigJson(config.epoch(), config.voters(), config.timing().hold().toMillis(),
+                config.timing().lock().toMillis());
     }
 
-    /** @throws IllegalArgumentException if nobody could live by it */
+    /** @throws IllegalArgumentException if the voters or the timing are invalid */
     public VotingConfig toConfig() {
         return new VotingConfig(epoch, voters, new LeaseTiming(Duration.ofMillis(hold), Duration.ofMillis(lock)));
     }

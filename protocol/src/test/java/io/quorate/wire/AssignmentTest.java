@@ -13,98 +13,98 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What a pod may do on a node that was told of its group under epoch 7. */
+/** Tests the permits that follow from an assignment for epoch 7. */
 class AssignmentTest {
 
     private static final String BOOT = "boot-1";
     private static final Duration SOON = Duration.ofSeconds(50);
-    private static final Permit BY_VOTES = permit(7, SOON);
+    private static final Permit LEASED = permit(7, SOON);
     private static final Duration NOW = Duration.ofSeconds(40);
 
-    private static Permit permit(long epoch, Duration until) { return new Permit("uid", epoch, BOOT, until, false); }
+    private static Permit permit(long epoch, Duration expiresAt) { return new Permit("uid", epoch, BOOT, expiresAt, false); }
 
-    private static VotingConfig licence(long epoch) {
+    private static VotingConfig config(long epoch) {
         return new VotingConfig(epoch, List.of(new Member("w1", 1), new Member("w2", 2), new Member("w3", 3)),
                 LeaseTiming.of(Duration.ofSeconds(8)));
     }
 
-    private static Assignment told(boolean byVotes, long sealed, String... pods) {
-        return new Assignment("uid", "shop/orders-db", "key", Map.of(), 7, Optional.of(licence(7)).filter(_ -> byVotes),
-                false, sealed, Map.of(), Set.of(pods));
+    private static Assignment assignment(boolean usesVotes, long epochToSeal, String... pods) {
+        return new Assignment("uid", "shop/orders-db", "key", Map.of(), 7, Optional.of(config(7)).filter(_ -> usesVotes),
+                false, epochToSeal, Map.of(), Set.of(pods));
     }
 
-    /** The others have heard that nothing runs under it any more. */
+    /** The voters assume that nothing runs under a released epoch. */
     @Test
-    void what_is_to_run_under_an_epoch_that_is_over_needs_a_later_one() {
-        var over = Optional.of(LeaseHolder.restore(licence(7), true));
+    void assignment_of_a_released_epoch_reports_the_next_epoch() {
+        var released = Optional.of(LeaseHolder.restore(config(7), true));
 
-        assertThat(told(true, 0).latestEpoch(over, 5)).isEqualTo(8);
-        assertThat(told(false, 0).latestEpoch(over, 5)).isEqualTo(7);
-        assertThat(told(true, 0).latestEpoch(Optional.of(LeaseHolder.of(licence(7))), 9)).isEqualTo(9);
+        assertThat(assignment(true, 0).latestEpoch(released, 5)).isEqualTo(8);
+        assertThat(assignment(false, 0).latestEpoch(released, 5)).isEqualTo(7);
+        assertThat(assignment(true, 0).latestEpoch(Optional.of(LeaseHolder.of(config(7))), 9)).isEqualTo(9);
     }
 
     @Test
-    void a_pod_may_run_for_as_long_as_its_node_has_votes() {
+    void permit_is_extended_with_the_lease() {
         var later = permit(7, SOON.plusSeconds(1));
 
-        assertThat(told(true, 0, "db-0").nextPermit("db-0", BY_VOTES, Optional.of(later), NOW)).contains(later);
+        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", LEASED, Optional.of(later), NOW)).contains(later);
     }
 
     @Test
-    void a_pod_of_which_nothing_new_is_known_keeps_its_permit() {
-        assertThat(told(true, 0, "db-0").nextPermit("db-0", BY_VOTES, Optional.empty(), NOW)).isEmpty();
-        assertThat(told(true, 0, "db-0").nextPermit("db-0", permit(8, SOON), Optional.of(BY_VOTES), NOW)).as("told late")
+    void pod_keeps_its_permit_without_newer_information() {
+        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", LEASED, Optional.empty(), NOW)).isEmpty();
+        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", permit(8, SOON), Optional.of(LEASED), NOW)).as("a stale assignment")
                 .isEmpty();
     }
 
-    /** What runs without votes is to get used to them. */
+    /** A group that ran without votes must not be interrupted while it waits for its first lease. */
     @Test
-    void a_pod_that_ran_before_its_node_has_votes_runs_on() {
-        assertThat(told(true, 0, "db-0").nextPermit("db-0", permit(6, Permit.UNLIMITED), Optional.of(permit(7, Duration.ZERO)),
+    void pod_that_ran_without_votes_keeps_running_until_the_first_lease() {
+        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", permit(6, Permit.UNLIMITED), Optional.of(permit(7, Duration.ZERO)),
                 NOW))
                 .isEmpty();
     }
 
     @Test
-    void a_pod_never_runs_again_once_its_group_is_elsewhere() {
-        assertThat(told(true, 0, "db-1").nextPermit("db-0", permit(6, SOON), Optional.of(BY_VOTES), NOW))
+    void permit_is_revoked_when_the_pod_is_superseded_or_its_epoch_is_sealed() {
+        assertThat(assignment(true, 0, "db-1").nextPermit("db-0", permit(6, SOON), Optional.of(LEASED), NOW))
                 .hasValueSatisfying(p -> assertThat(p.revoked()).isTrue());
-        assertThat(told(false, 7).nextPermit("db-0", BY_VOTES, Optional.empty(), NOW)).as("the others have promised that")
+        assertThat(assignment(false, 7).nextPermit("db-0", LEASED, Optional.empty(), NOW)).as("the epoch is being sealed")
                 .hasValueSatisfying(p -> assertThat(p.revoked()).isTrue());
-        assertThat(told(true, 0, "db-0").nextPermit("db-0", BY_VOTES.asRevoked(), Optional.of(BY_VOTES), NOW)).isEmpty();
+        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", LEASED.asRevoked(), Optional.of(LEASED), NOW)).isEmpty();
     }
 
-    /** Its node asks for votes on this epoch, and then the others keep the last promise only for a while. */
+    /** Once the node requests votes for the new epoch, the voters keep their permanent lock only for a limited time. */
     @Test
-    void a_pod_that_ran_for_good_under_an_earlier_epoch_does_so_no_more() {
-        var forGood = permit(6, Permit.PERMANENT);
-        var none = Optional.of(permit(7, Duration.ZERO));
+    void permanent_permit_of_an_earlier_epoch_gets_an_expiry() {
+        var permanent = permit(6, Permit.PERMANENT);
+        var noLease = Optional.of(permit(7, Duration.ZERO));
 
-        var next = told(true, 0, "db-0").nextPermit("db-0", forGood, none, NOW);
+        var next = assignment(true, 0, "db-0").nextPermit("db-0", permanent, noLease, NOW);
 
         assertThat(next).contains(permit(6, NOW.plusSeconds(29)));
-        assertThat(told(true, 0, "db-0").nextPermit("db-0", next.get(), none, NOW.plusSeconds(1))).as("nor any longer")
+        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", next.get(), noLease, NOW.plusSeconds(1))).as("the grace period is not extended")
                 .isEmpty();
-        assertThat(told(true, 0, "db-0").nextPermit("db-0", forGood, Optional.of(BY_VOTES), NOW)).contains(BY_VOTES);
-        assertThat(told(true, 0, "db-0").nextPermit("db-0", permit(7, Permit.PERMANENT), none, NOW)).isEmpty();
+        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", permanent, Optional.of(LEASED), NOW)).contains(LEASED);
+        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", permit(7, Permit.PERMANENT), noLease, NOW)).isEmpty();
     }
 
-    /** It stops, and another may run in its place already. */
+    /** The pod is terminating, and its replacement may already be running. */
     @Test
-    void a_pod_that_is_not_named_any_more_does_not_get_a_permit_for_ever() {
+    void unlisted_pod_gets_no_unlimited_permit() {
         var withdrawn = new Assignment("uid", "shop/orders-db", "key", Map.of(), 7, Optional.empty(), true, 0, Map.of(),
                 Set.of("db-1"));
-        var always = withdrawn.permit(BOOT, Optional.empty(), false);
+        var unlimited = withdrawn.permit(BOOT, Optional.empty(), false);
 
-        assertThat(withdrawn.nextPermit("db-1", BY_VOTES, always, NOW)).isEqualTo(always).isPresent();
-        assertThat(withdrawn.nextPermit("db-0", BY_VOTES, always, NOW)).isEmpty();
+        assertThat(withdrawn.nextPermit("db-1", LEASED, unlimited, NOW)).isEqualTo(unlimited).isPresent();
+        assertThat(withdrawn.nextPermit("db-0", LEASED, unlimited, NOW)).isEmpty();
     }
 
     @Test
-    void votes_for_another_epoch_permit_nothing() {
-        assertThat(told(true, 0, "db-0").permit(BOOT, Optional.of(LeaseHolder.of(licence(6))), false)).isEmpty();
-        assertThat(told(true, 0, "db-0").permit(BOOT, Optional.of(LeaseHolder.of(licence(7))), false))
+    void lease_of_another_epoch_yields_no_permit() {
+        assertThat(assignment(true, 0, "db-0").permit(BOOT, Optional.of(LeaseHolder.of(config(6))), false)).isEmpty();
+        assertThat(assignment(true, 0, "db-0").permit(BOOT, Optional.of(LeaseHolder.of(config(7))), false))
                 .contains(permit(7, Duration.ZERO));
-        assertThat(told(false, 0).permit(BOOT, Optional.empty(), false)).as("it is to run elsewhere").isEmpty();
+        assertThat(assignment(false, 0).permit(BOOT, Optional.empty(), false)).as("the group is assigned to another node").isEmpty();
     }
 }

@@ -5,11 +5,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * By whose votes pods of a group run under an epoch. It is written once their node's agent has said so: from then on they are known to
- * have been halted when its licence is sealed.
+ * The part of a group's record ({@link GroupRecord#mandate}) that says which pods run under which quorum lease. It is
+ * written only after the active node's agent has reported that it guards these pods. From then on, a seal of the config
+ * proves that their cgroups are frozen.
  *
- * @param config empty if votes do not count any more, up to the next epoch: nodes may have been told so
- * @param pods by uid
+ * @param config empty if votes are withdrawn until the next epoch. Agents may already have been told so, and a seal
+ *     then proves nothing
+ * @param pods the UIDs of the guarded pods
  */
 public record VotingRecord(long epoch, Optional<VotingConfig> config, Set<String> pods) {
 
@@ -17,14 +19,14 @@ public record VotingRecord(long epoch, Optional<VotingConfig> config, Set<String
         pods = Set.copyOf(pods);
     }
 
-    /** The group goes on without votes. */
+    /** Returns the record of an epoch in which the group runs without votes. */
     public static VotingRecord withdrawn(long epoch) {
         return new VotingRecord(epoch, Optional.empty(), Set.of());
     }
 
     public boolean isWithdrawn() { return config.isEmpty(); }
 
-    /** Whether an instance is halted once its votes are gone. */
+    /** Returns whether the instance's cgroup is frozen when the lease expires. */
     public boolean guards(Instance instance) {
         return epoch == instance.epoch() && pods.contains(instance.podUid());
     }

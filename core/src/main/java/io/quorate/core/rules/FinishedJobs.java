@@ -8,12 +8,14 @@ import io.quorate.core.record.Workload;
 import io.quorate.core.state.ObservedPod;
 import java.util.Optional;
 
-/** Notes which Jobs have done their work. Once a Job is deleted, nothing else tells that from a failure. */
+/**
+ * Records which Jobs have completed. After a Job is deleted, only the record can tell its completion from a failure.
+ */
 final class FinishedJobs {
 
     private FinishedJobs() {}
 
-    /** @param record with all that is proven stopped by now */
+    /** @param record the group's record, including every stop that has been proven so far */
     static GroupRecord update(Situation s, GroupRecord record) {
         var next = record;
         for (var resource : s.declared().resources()) {
@@ -25,10 +27,13 @@ final class FinishedJobs {
         return next;
     }
 
-    /** The Job may be gone before anybody looks. Its pod is kept until its stop is recorded. */
+    /**
+     * Returns the name of the resource's Job if it has completed. The Job may be deleted before the next
+     * reconciliation, so its pod's phase counts too: a finalizer keeps the pod until its stop is recorded.
+     */
     private static Optional<String> ofWorkload(Situation s, GroupRecord record, String resource) {
-        var maker = record.workloads().get(resource);
-        if (maker == null || !maker.kind().equals(Workload.JOB)
+        var workload = record.workloads().get(resource);
+        if (workload == null || !workload.kind().equals(Workload.JOB)
                 || s.state().workload(resource) instanceof Workload.Failed) {
             return Optional.empty();
         }
@@ -36,6 +41,6 @@ final class FinishedJobs {
                 || Lists.any(s.record().unsettled(resource),
                         i -> record.instance(i.podUid()).filter(Instance::settled).isPresent()
                                 && s.pod(i).filter(p -> p.phase() == ObservedPod.Phase.SUCCEEDED).isPresent());
-        return succeeded ? Optional.of(maker.name()) : Optional.ofNullable(record.finished().get(resource));
+        return succeeded ? Optional.of(workload.name()) : Optional.ofNullable(record.finished().get(resource));
     }
 }

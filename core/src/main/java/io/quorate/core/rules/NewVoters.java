@@ -7,22 +7,25 @@ import io.quorate.core.step.Step;
 import java.util.List;
 
 /**
- * Under one epoch the same nodes vote. Once others are to, what runs comes under a new one, without a restart: else it would be halted
- * when most of those are gone that voted first.
+ * Starts a new epoch on the same node, without restarting the pods, when the group's voters must change. Voters are
+ * fixed within an epoch. Without a new one, the group would self-fence once a majority of its original voters is gone.
  */
 public final class NewVoters {
 
     private NewVoters() {}
 
     public static List<Step> steps(Situation s) {
-        return s.record().held().map(Claim::node).filter(n -> due(s, n))
+        return s.record().held().map(Claim::node).filter(n -> isDue(s, n))
                 .map(n -> Starting.claim(s, s.state().node(n),
                         new Starting.Why(Decision.Action.Adopt, "VotersChanged"), List.of()))
                 .orElse(List.of());
     }
 
-    /** Not while anything stops or starts: then there is a new epoch soon, or a pod that is not heard of yet. */
-    private static boolean due(Situation s, String node) {
+    /**
+     * The change waits while a pod stops or starts. In that case a new epoch follows soon anyway, or the agent has not
+     * reported the pod yet.
+     */
+    private static boolean isDue(Situation s, String node) {
         return s.state().surroundings().testimony().votersOutdated() && s.online(node) && s.quorum().yes()
                 && !OwnerChange.pending(s) && !Starting.replaced(s) && ClaimReview.underWay(s).isEmpty();
     }

@@ -9,21 +9,27 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What the agents of a group's nodes say of its votes, as they were heard last.
+ * The voting state of a group, summarized from the latest reports of the agents on its nodes. The planner reads it from
+ * {@link Surroundings#testimony}.
  *
- * @param newerEpoch the last one that any of them knows of, if that is later than the record's; else 0
- * @param guarded by which licence the active node runs the group, and what it halts once the votes for that are gone
- * @param unguardedPods uids of pods that it does not halt any more
- * @param withdrawal why the group is to do without votes, if it is
- * @param votersOutdated whether other votes would count under a new epoch: the owners have changed, or one has lost its disk
- * @param isolatedNodes nodes that ran the group, have lost their votes, and were not heard to say so: they are cut off, or dead
- * @param unavailableAgents owners whose agents take no orders, and why; "" if nothing is heard of one
- * @param allAgentsAvailable whether there is an agent on each of its nodes, and they are to stay
- * @param podHasAgentVolume whether a pod of the group waits for its node's agent; one that was made before does not
- * @param sealableConfig of which licence enough nodes say that nobody has their votes now, so that it can be sealed
- * @param votesFreeFor for how long nobody has had these votes; zero if that is not known
- * @param sealRequested whether they are asked to
- * @param sealedConfig of which licence enough nodes have sealed the epoch: nobody will ever run by it again
+ * @param newerEpoch the highest epoch that an agent reports, if it is higher than the record's; otherwise 0
+ * @param guarded the config under which the active node runs the group, and the pods whose cgroups it freezes when that
+ *     lease expires
+ * @param unguardedPods the UIDs of the pods on the active node that this lease does not guard
+ * @param withdrawal the reason why the group must run without votes, if there is one
+ * @param votersOutdated whether a new epoch would have other voters, for example because the owners have changed or one
+ *     has lost its disk
+ * @param isolatedNodes the nodes that ran the group and lost the lease without reporting it. They are partitioned or
+ *     down
+ * @param unavailableAgents the error of each node whose agent cannot serve the group; empty text if the agent has not
+ *     synced recently
+ * @param allAgentsAvailable whether every node of the group has a working agent, and the agents are not being removed
+ * @param podHasAgentVolume whether a pod of the group has the agent's CSI volume. A pod that was created before the
+ *     agents were installed does not
+ * @param sealableConfig the recorded config, if enough of its voters report a free vote to seal it
+ * @param votesFreeFor how long those votes have not been renewed; zero if unknown
+ * @param sealRequested whether the voters have been asked to seal the recorded config
+ * @param sealedConfig the recorded config, if enough of its voters have sealed it. No node can get its lease again
  */
 public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded, Set<String> unguardedPods,
         Optional<Withdrawal> withdrawal,
@@ -31,32 +37,34 @@ public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded,
         Optional<VotingConfig> sealableConfig,
         Duration votesFreeFor, boolean sealRequested, Optional<VotingConfig> sealedConfig) {
 
-    /** Why votes do not count. */
+    /** The reasons for withdrawing a group's votes. */
     public enum Withdrawal {
-        /** Agents are to be taken away. */
+        /** The agents are being removed: the chart value {@code agent.leaving} is set. */
         LEAVING,
-        /** The nodes reach the operator, and do not get each other's votes. */
+        /** The agents reach the operator, but do not receive each other's votes. */
         PEERS_UNREACHABLE
     }
 
-    /** There are no agents, or none was heard of yet. */
+    /** The value when there are no agents, or none has synced yet. */
     public static final AgentObservations NONE = new AgentObservations(0, Optional.empty(), Set.of(), Optional.empty(),
             false, Set.of(),
             Map.of(), false, false, Optional.empty(), Duration.ZERO, false, Optional.empty());
 
-    /** @param waits whether a pod of the group waits for its node's agent */
-    public AgentObservations withAgentVolume(boolean waits) {
-        return new AgentObservations(newerEpoch, guarded, unguardedPods, withdrawal, votersOutdated, isolatedNodes, unavailableAgents, allAgentsAvailable, waits, sealableConfig,
+    public AgentObservations withAgentVolume(boolean hasAgentVolume) {
+        return new AgentObservations(newerEpoch, guarded, unguardedPods, withdrawal, votersOutdated, isolatedNodes, unavailableAgents, allAgentsAvailable, hasAgentVolume, sealableConfig,
                 votesFreeFor,
                 sealRequested, sealedConfig);
     }
 
-    /** What a group is looked at for. Once it runs, it waits for no agent; one that can't serve it is told of. */
-    public AgentObservations reconcileTriggers(boolean runs) {
-        var told = unavailableAgents.entrySet().stream().filter(a -> !runs || !a.getValue().isEmpty())
+    /**
+     * Returns a copy with only the parts whose change requires a reconciliation. A running group does not wait for
+     * agents, so only the errors that agents report matter to it, and not whether they sync.
+     */
+    public AgentObservations reconcileTriggers(boolean running) {
+        var relevant = unavailableAgents.entrySet().stream().filter(a -> !running || !a.getValue().isEmpty())
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        return new AgentObservations(newerEpoch, guarded, unguardedPods, withdrawal, votersOutdated, isolatedNodes, told,
-                !runs && allAgentsAvailable, podHasAgentVolume,
+        return new AgentObservations(newerEpoch, guarded, unguardedPods, withdrawal, votersOutdated, isolatedNodes, relevant,
+                !running && allAgentsAvailable, podHasAgentVolume,
                 sealableConfig, Duration.ZERO, sealRequested, sealedConfig);
     }
 

@@ -3,21 +3,21 @@ package io.quorate.core.state;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.voting.VotingConfig;
 
-/** What groups have to do with the agents of their nodes. */
+/** The reconciler's interface to the agents on a group's nodes. */
 public interface Agents {
 
-    /** There are none. */
+    /** The implementation for an installation without agents. */
     Agents NONE = new Agents() {
         @Override
         public AgentObservations observations(String groupUid, GroupRecord record) { return AgentObservations.NONE; }
 
         @Override
-        public void seal(String groupUid, VotingConfig licence) {}
+        public void seal(String groupUid, VotingConfig config) {}
     };
 
-    /** What those of a group say now. */
+    /** Returns the current summary of the reports of the group's agents. */
     AgentObservations observations(String groupUid, GroupRecord record);
 
-    /** They are to promise that nobody runs the group by this licence any more. */
-    void seal(String groupUid, VotingConfig licence);
+    /** Asks the voters to seal the config's epoch. The result appears in later observations. */
+    void seal(String groupUid, VotingConfig config);
 }

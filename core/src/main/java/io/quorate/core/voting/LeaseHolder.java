@@ -7,27 +7,29 @@ import java.util.Map;
 import java.util.function.BinaryOperator;
 
 /**
- * A node that is to run a group: it may, up to the time at which too few votes are left.
+ * The requesting side of the quorum lease: the state of the node that is assigned to run a group. The node may run the
+ * group until {@link #expiresAt}.
  *
- * <p>All times are the node's own, since it booted.
+ * <p>All times are readings of this node's clock, counted from boot.
  *
- * @param released whether it will never run the group under this epoch again; on its disk, like the licence
- * @param pendingRequests by number, when a question was sent to all voters that may still be answered
- * @param grants by voter, when it was asked for its last vote
- * @param lastResponses by voter, what it answered last
+ * @param config the epoch, voters and timing of the lease; persisted
+ * @param released whether the node has given up this epoch and will never run the group under it again; persisted
+ * @param pendingRequests the send time of each request whose responses can still count, by request number
+ * @param grants for each voter, the send time of the latest request that it granted
+ * @param lastResponses the latest response of each voter, whether or not it granted the vote
  */
 public record LeaseHolder(VotingConfig config, boolean released, Map<Long, Duration> pendingRequests, Map<Member, Duration> grants,
         Map<Member, LastResponse> lastResponses) {
 
     /**
-     * What a voter answered last.
+     * A voter's latest response.
      *
-     * @param requestedAt when
-     * @param highestEpoch epoch that it knew of
+     * @param requestedAt when the holder sent the request
+     * @param highestEpoch the highest epoch for which the voter has recently been asked to vote
      */
     public record LastResponse(Duration requestedAt, long highestEpoch) {}
 
-    /** Three rounds. */
+    /** A peer counts as reachable for this long after it was last heard: three rounds of one second. */
     static final Duration REACHABILITY_WINDOW = Duration.ofSeconds(3);
 
     public LeaseHolder {
@@ -36,88 +38,100 @@ public record LeaseHolder(VotingConfig config, boolean released, Map<Long, Durat
         lastResponses = Map.copyOf(lastResponses);
     }
 
-    /** One that has asked nobody yet. */
-    public static LeaseHolder of(VotingConfig licence) {
-        return restore(licence, false);
-    }
-
-    /** One that begins anew, with what is on its disk. What it was granted before, only its guard knows. */
-    public static LeaseHolder restore(VotingConfig licence, boolean over) {
-        return new LeaseHolder(licence, over, Map.of(), Map.of(), Map.of());
+    /** Creates a holder that has not sent a request yet. */
+    public static LeaseHolder of(VotingConfig config) {
+        return restore(config, false);
     }
 
     /**
-     * It is told of another licence. Answers to what it asked before count no more. While an epoch lasts it stays with the first one:
-     * by that others know when it has stopped.
+     * Restores a holder from persisted state after an agent restart. It starts without votes; running pods keep the
+     * permit that the guard process enforces.
+     */
+    public static LeaseHolder restore(VotingConfig config, boolean released) {
+        return new LeaseHolder(config, released, Map.of(), Map.of(), Map.of());
+    }
+
+    /**
+     * Switches to the config of a higher epoch, and discards all votes and pending requests. Any other config is
+     * ignored: the operator infers from an epoch's first config when this node has self-fenced.
      */
     public LeaseHolder withConfig(VotingConfig other) {
         return other.epoch() > config.epoch() ? new LeaseHolder(other, false, Map.of(), Map.of(), lastResponses) : this;
     }
 
-    /** What ran is gone, and nothing follows under this epoch. It has to be on disk before anybody hears it. */
+    /**
+     * Gives up the epoch after the group's pods have terminated. The result must be persisted before the voters are
+     * notified.
+     */
     public LeaseHolder release() {
         return restore(config, true);
     }
 
     /**
-     * Asks all voters.
+     * Records that a request was sent to all voters, and drops requests that are too old to yield a valid vote.
      *
-     * @param number that no other question of this node has, nor had before its last start
+     * @param number unique among all requests of this node, also across restarts
      */
     public LeaseHolder recordRequest(long number, Duration now) {
-        var open = new HashMap<>(pendingRequests);
-        open.values().removeIf(t -> now.minus(t).compareTo(config.timing().hold()) >= 0);
-        open.put(number, now);
-        return new LeaseHolder(config, released, open, grants, lastResponses);
+        var pending = new HashMap<>(pendingRequests);
+        pending.values().removeIf(t -> now.minus(t).compareTo(config.timing().hold()) >= 0);
+        pending.put(number, now);
+        return new LeaseHolder(config, released, pending, grants, lastResponses);
     }
 
     /**
-     * What it asks. It wants votes only while a majority answers: who is heard and hears nobody would keep the voters waiting for
-     * ever. So would one that has lost its licence, and has heard of a later one.
+     * Returns the request to send in this round. It is only a pre-vote in these cases:
+     * <ul>
+     * <li>The holder has released the epoch.
+     * <li>No majority responds. A node that can send but not receive would otherwise keep the voters locked
+     *     indefinitely.
+     * <li>The lease has expired and a voter reports a higher epoch, whose holder may need every vote.
+     * </ul>
      */
     public VoteRequest nextRequest(Member self, Duration now) {
-        var there = recentResponses(now);
-        var highest = there.values().stream().mapToLong(LastResponse::highestEpoch).max().orElse(0);
-        return new VoteRequest(self, config.epoch(), config.timing().lock(), !released && config.isMajority(there.keySet())
-                && (highest <= config.epoch() || now.compareTo(expiresAt()) < 0));
+        var recent = recentResponses(now);
+        var highestEpoch = recent.values().stream().mapToLong(LastResponse::highestEpoch).max().orElse(0);
+        return new VoteRequest(self, config.epoch(), config.timing().lock(), !released && config.isMajority(recent.keySet())
+                && (highestEpoch <= config.epoch() || now.compareTo(expiresAt()) < 0));
     }
 
     private Map<Member, LastResponse> recentResponses(Duration now) {
-        var there = new HashMap<>(lastResponses);
-        there.values().removeIf(h -> now.minus(h.requestedAt()).compareTo(REACHABILITY_WINDOW) > 0);
-        return there;
+        var recent = new HashMap<>(lastResponses);
+        recent.values().removeIf(r -> now.minus(r.requestedAt()).compareTo(REACHABILITY_WINDOW) > 0);
+        return recent;
     }
 
-    /** Whether a majority answers. */
+    /** Returns whether a majority of the voters has responded recently, with or without a vote. */
     public boolean reachesMajority(Duration now) {
         return config.isMajority(recentResponses(now).keySet());
     }
 
     /**
-     * A voter has answered. A vote counts from when it was asked for.
+     * Records a voter's response. A vote counts from when the request was sent, so network delay can only shorten the
+     * lease. A response to an unknown request is ignored.
      *
-     * @param known the highest epoch that it knows of
+     * @param highestEpoch the highest epoch for which the voter has recently been asked to vote
      */
-    public LeaseHolder recordResponse(long number, Member voter, boolean yes, long known) {
-        var when = pendingRequests.get(number);
-        return when == null
+    public LeaseHolder recordResponse(long number, Member voter, boolean granted, long highestEpoch) {
+        var requestedAt = pendingRequests.get(number);
+        return requestedAt == null
                 ? this
                 : new LeaseHolder(config, released, pendingRequests,
-                        yes ? putLatest(grants, voter, when, Comparator.naturalOrder()) : grants,
-                        putLatest(lastResponses, voter, new LastResponse(when, known), Comparator.comparing(LastResponse::requestedAt)));
+                        granted ? putLatest(grants, voter, requestedAt, Comparator.naturalOrder()) : grants,
+                        putLatest(lastResponses, voter, new LastResponse(requestedAt, highestEpoch), Comparator.comparing(LastResponse::requestedAt)));
     }
 
-    /** Up to when it may run the group: as long as a majority of its votes counts. */
+    /** Returns the time until which the votes of a majority count, or zero if no majority has voted. */
     public Duration expiresAt() {
         return config.voters().stream().filter(grants::containsKey)
                 .map(v -> grants.get(v).plus(config.timing().hold()))
                 .sorted(Comparator.reverseOrder()).skip(config.majority() - 1L).findFirst().orElse(Duration.ZERO);
     }
 
-    /** An answer that comes late takes nothing away. */
-    private static <T> Map<Member, T> putLatest(Map<Member, T> known, Member voter, T answer, Comparator<T> order) {
-        var next = new HashMap<>(known);
-        next.merge(voter, answer, BinaryOperator.maxBy(order));
+    /** Keeps the later of two values, so that a reordered response never replaces a newer one. */
+    private static <T> Map<Member, T> putLatest(Map<Member, T> byVoter, Member voter, T value, Comparator<T> order) {
+        var next = new HashMap<>(byVoter);
+        next.merge(voter, value, BinaryOperator.maxBy(order));
         return next;
     }
 }

@@ -4,30 +4,31 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a voter has said last. It is on its disk before anybody hears it.
+ * A voter's latest vote or seal, like {@code votedFor} in Raft. It is persisted before the response is sent.
  *
- * @param holder who may run the group under this epoch; nobody if empty: the epoch is sealed
- * @param lock for how long a grant of it is kept
- * @param inheritedLock for how long the same node may live by what it was granted before; zero once that has run out
+ * @param holder the node that may run the group under this epoch; empty if the epoch is sealed
+ * @param lock how long each grant of this vote locks the voter
+ * @param inheritedLock how long the holder may still rely on this voter's grant for an earlier epoch; zero once
+ *     {@code lock} covers that time
  */
 public record PersistedVote(long epoch, Optional<Member> holder, Duration lock, Duration inheritedLock) {
 
-    /** Longer than any machine runs: so long votes count that never run out. */
+    /** The lock of a permanent vote: longer than any machine's uptime. */
     public static final Duration NO_EXPIRY = Duration.ofDays(100_000);
 
-    /** Of a voter that was never asked. */
+    /** The state of a voter that has never voted. */
     public static final PersistedVote NONE = new PersistedVote(0, Optional.empty(), Duration.ZERO);
 
     public PersistedVote(long epoch, Optional<Member> holder, Duration lock) {
         this(epoch, holder, lock, Duration.ZERO);
     }
 
-    /** So long it binds a voter that starts anew, and can't tell when it gave it. */
+    /** Returns how long a restarted voter must stay locked, because it cannot know when it last granted the vote. */
     Duration lockAfterRestart() {
         return lock.compareTo(inheritedLock) > 0 ? lock : inheritedLock;
     }
 
-    /** Whether it never runs out. */
+    /** Returns whether the vote never expires. */
     boolean isPermanent() {
         return lock.compareTo(NO_EXPIRY) >= 0;
     }

@@ -3,9 +3,9 @@ package io.quorate.core.voting;
 import java.time.Duration;
 
 /**
- * What a node that is to run a group asks the voters in each round.
+ * The request that a lease holder sends to all voters in each round.
  *
- * @param lock for how long a vote is to be kept
- * @param wantsVote whether it asks for their votes, or only who is there
+ * @param lock how long a voter that grants the request must refuse other nodes
+ * @param wantsVote false for a pre-vote, which only tests connectivity and never locks the voter
  */
 public record VoteRequest(Member requester, long epoch, Duration lock, boolean wantsVote) {}

@@ -7,63 +7,74 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One node's vote on who may run a group. It repeats its word at any time. It gives its word for a higher epoch only when
- * nobody lives by the last one any more: when that has run out, when the same node asks, or when that node has said that it is
- * over.
+ * The granting side of the quorum lease: one node's vote on which node may run a group.
  *
- * <p>All times are the node's own, since it booted.
+ * <p>The voter renews its current vote at any time. It votes for a higher epoch only if no other node can still rely on
+ * the current vote: the lock has expired, the requester is the current holder, or the holder has released the vote.
  *
- * @param lockedUntil what was granted last may count up to then
- * @param highestEpoch epoch that anybody has asked a vote for lately: votes that are split between earlier ones become free for it
- * @param highestEpochUntil whoever asked for that one may still want it up to then
+ * <p>All times are readings of this node's clock, counted from boot.
+ *
+ * @param vote the latest vote or seal; the only component that is persisted
+ * @param lockedUntil the time until which the holder may rely on the latest grant
+ * @param highestEpoch the highest epoch for which a vote was requested recently. Responses report it, so that holders
+ *     of lower epochs that have split the votes stop requesting them
+ * @param highestEpochUntil when {@code highestEpoch} is forgotten unless it is requested again
  */
 public record Voter(PersistedVote vote, Duration lockedUntil, long highestEpoch, Duration highestEpochUntil) {
 
     /**
-     * What a voter says to a question.
+     * The outcome of a request.
      *
-     * @param next the voter from now on. Its word has to be on disk before the answer leaves
-     * @param granted if not, {@code next} tells why: by its word, and by the time up to which it is bound
+     * @param next the voter's new state. Its vote must be persisted before the response is sent
+     * @param granted whether the vote or seal was granted
      */
     public record Response(Voter next, boolean granted) {}
 
-    /** One that begins anew, and is the only one that speaks for its disk. What it granted last, it may have granted a moment ago. */
-    public static Voter restore(PersistedVote word, Duration now) {
-        return new Voter(word, now.plus(word.lockAfterRestart()), word.epoch(), now);
+    /**
+     * Restores a voter after an agent restart. It may have granted the vote just before the restart, so it stays locked
+     * for a full lock time. No other process may use the same persisted state.
+     */
+    public static Voter restore(PersistedVote vote, Duration now) {
+        return new Voter(vote, now.plus(vote.lockAfterRestart()), vote.epoch(), now);
     }
 
     /**
-     * Whether a node may run the group.
+     * Grants or refuses a vote.
      *
-     * @param settled epochs and their nodes, where nothing runs any more. Who had votes for good may not be there to say so
+     * @param settledEpochs earlier epochs whose pods are proven stopped, each with its node. This ends a permanent
+     *     vote, whose holder may have no agent left to release it
      */
-    public Response respond(VoteRequest question, Duration now, Map<Long, String> settled) {
-        var epoch = question.epoch();
-        var same = vote.isGrantedTo(question.requester());
-        var again = same && vote.epoch() == epoch;
-        var gone = vote.isPermanent()
-                && vote.holder().filter(h -> h.node().equals(settled.get(vote.epoch()))).isPresent();
-        var higher = vote.epoch() < epoch && (same || gone || isFree(now));
-        var known = now.compareTo(highestEpochUntil) < 0 ? highestEpoch : 0;
-        var wants = question.wantsVote() && epoch >= known;
-        var latest = wants ? now.plus(question.lock()) : highestEpochUntil;
-        var asked = wants ? epoch : known;
-        if (!question.wantsVote() || !again && !higher) {
-            return new Response(new Voter(vote, lockedUntil, asked, latest), false);
+    public Response respond(VoteRequest request, Duration now, Map<Long, String> settledEpochs) {
+        var epoch = request.epoch();
+        var sameHolder = vote.isGrantedTo(request.requester());
+        var renewal = sameHolder && vote.epoch() == epoch;
+        var holderStopped = vote.isPermanent()
+                && vote.holder().filter(h -> h.node().equals(settledEpochs.get(vote.epoch()))).isPresent();
+        var canAdvance = vote.epoch() < epoch && (sameHolder || holderStopped || isFree(now));
+        var knownEpoch = now.compareTo(highestEpochUntil) < 0 ? highestEpoch : 0;
+        var refreshesHighest = request.wantsVote() && epoch >= knownEpoch;
+        var nextHighestUntil = refreshesHighest ? now.plus(request.lock()) : highestEpochUntil;
+        var nextHighest = refreshesHighest ? epoch : knownEpoch;
+        if (!request.wantsVote() || !renewal && !canAdvance) {
+            return new Response(new Voter(vote, lockedUntil, nextHighest, nextHighestUntil), false);
         }
-        // Questions may come out of order: while an epoch lasts a shorter time does not replace a longer one.
-        var lock = again && vote.lock().compareTo(question.lock()) > 0 ? vote.lock() : question.lock();
-        // Until it has the votes for a higher epoch the same node lives by those before; what it had for good ends.
-        var before = gone ? now : Collections.min(List.of(lockedUntil, now.plus(LeaseTiming.MAX_LOCK)));
-        var next = Collections.max(List.of(now.plus(lock), before));
-        var left = again ? vote.inheritedLock() : next.minus(now);
-        var longer = next.equals(now.plus(lock)) ? Duration.ZERO : left;
+        // Requests can be reordered, so within an epoch a shorter lock never replaces a longer one.
+        var lock = renewal && vote.lock().compareTo(request.lock()) > 0 ? vote.lock() : request.lock();
+        // The holder relies on its earlier votes until a majority grants the higher epoch, so the earlier lock is kept.
+        // A permanent lock is cut to MAX_LOCK.
+        var earlierLockEnd = holderStopped ? now : Collections.min(List.of(lockedUntil, now.plus(LeaseTiming.MAX_LOCK)));
+        var nextLockedUntil = Collections.max(List.of(now.plus(lock), earlierLockEnd));
+        var remaining = renewal ? vote.inheritedLock() : nextLockedUntil.minus(now);
+        var inheritedLock = nextLockedUntil.equals(now.plus(lock)) ? Duration.ZERO : remaining;
         return new Response(
-                new Voter(new PersistedVote(epoch, Optional.of(question.requester()), lock, longer), next, asked, latest),
+                new Voter(new PersistedVote(epoch, Optional.of(request.requester()), lock, inheritedLock), nextLockedUntil, nextHighest, nextHighestUntil),
                 true);
     }
 
-    /** Whether nobody runs the group under an epoch, or ever will, as far as this vote goes. */
+    /**
+     * Seals an epoch: the voter will never vote for it, or for a lower one, again. The seal is refused while the voter
+     * is locked.
+     */
     public Response seal(long epoch, Duration now) {
         if (!isFree(now)) {
             return new Response(this, false);
@@ -73,17 +84,20 @@ public record Voter(PersistedVote vote, Duration lockedUntil, long highestEpoch,
                 : new Voter(new PersistedVote(epoch, Optional.empty(), Duration.ZERO), lockedUntil, highestEpoch, highestEpochUntil), true);
     }
 
-    /** A node says that it will never run the group under this epoch again, nor under an earlier one. */
+    /**
+     * Unlocks the voter because the holder has reported that it will never run the group again under this or a lower
+     * epoch.
+     */
     public Voter release(Member holder, long epoch) {
         return vote.isGrantedTo(holder) && vote.epoch() <= epoch ? new Voter(vote, Duration.ZERO, highestEpoch, highestEpochUntil) : this;
     }
 
-    /** Whether somebody may live by its last grant, but has not asked again in time. */
+    /** Returns whether the voter is locked to a holder that has missed three rounds of renewals. */
     public boolean isRenewalOverdue(Duration now) {
         return !isFree(now) && now.compareTo(lockedUntil.minus(vote.lock()).plus(LeaseHolder.REACHABILITY_WINDOW)) > 0;
     }
 
-    /** Whether nobody lives by its last grant any more. */
+    /** Returns whether the lock has ended, so that no node relies on this vote. */
     public boolean isFree(Duration now) {
         return now.compareTo(lockedUntil) >= 0;
     }

@@ -3,11 +3,11 @@ package io.quorate.core.voting;
 import java.util.Optional;
 
 /**
- * What a node has promised about one group, and must not forget.
+ * The part of a node's voting state for one group that must survive a restart.
  *
- * @param vote whom it gave its vote last
- * @param config by which it was to run the group last
- * @param released whether it will never run the group under that licence again
+ * @param vote the node's latest vote or seal
+ * @param config the latest config under which the node was assigned to run the group; empty if it never was
+ * @param released whether the node will never run the group under that config again
  */
 public record VoterState(PersistedVote vote, Optional<VotingConfig> config, boolean released) {
 

@@ -8,13 +8,16 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * What a node has to do with who runs one group: its own vote, and, where it is to run the group, the votes that it was given.
+ * A node's complete voting state for one group: its own vote and, if it is assigned to run the group, the votes that it
+ * has received.
  *
- * <p>All times are the node's own, since it booted.
+ * <p>All times are readings of this node's clock, counted from boot.
  *
- * @param sealedEpoch up to this epoch nobody runs the group any more, as far as this vote goes
- * @param firstPermanentRequest the first question that asked for votes that never run out
- * @param permanentVoters who has given such a vote
+ * @param holder empty if the node was never assigned to run the group
+ * @param sealedEpoch the highest epoch that this node has sealed since its agent started
+ * @param firstPermanentRequest the number of the first request for permanent votes; empty unless the agent is shutting
+ *     down
+ * @param permanentVoters the voters that have granted a permanent vote for the holder's epoch
  */
 public record VotingParticipant(Voter voter, Optional<LeaseHolder> holder, long sealedEpoch, OptionalLong firstPermanentRequest,
         Set<Member> permanentVoters) {
@@ -23,102 +26,115 @@ public record VotingParticipant(Voter voter, Optional<LeaseHolder> holder, long 
         permanentVoters = Set.copyOf(permanentVoters);
     }
 
-    /** Of a node that begins anew, with what it has not forgotten. */
-    public static VotingParticipant restore(VoterState promises, Duration now) {
-        return new VotingParticipant(Voter.restore(promises.vote(), now),
-                promises.config().map(l -> LeaseHolder.restore(l, promises.released())), 0, OptionalLong.empty(),
+    /** Restores the participant from persisted state after an agent restart. */
+    public static VotingParticipant restore(VoterState state, Duration now) {
+        return new VotingParticipant(Voter.restore(state.vote(), now),
+                state.config().map(config -> LeaseHolder.restore(config, state.released())), 0, OptionalLong.empty(),
                 Set.of());
     }
 
-    /** It has to be on disk before anybody hears of it. */
+    /** Returns the state that must be persisted before any message that depends on it is sent. */
     public VoterState persistentState() {
         return new VoterState(voter.vote(), holder.map(LeaseHolder::config),
                 holder.filter(LeaseHolder::released).isPresent());
     }
 
-    /** It is told of the group. What it may have promised before, and has forgotten, was for earlier epochs: none gets its vote again. */
+    /**
+     * Joins the group at its current epoch. A node without persisted state may have voted before and deleted that
+     * state, so it seals all earlier epochs.
+     */
     public VotingParticipant join(long epoch, Duration now) {
         return persistentState().equals(VoterState.NONE) ? withVoter(voter.seal(epoch - 1, now).next()) : this;
     }
 
-    /** It is to run the group. What others have promised for good, they have for the epoch before. */
-    public VotingParticipant withConfig(VotingConfig licence) {
-        var next = holder.map(h -> h.withConfig(licence)).orElse(LeaseHolder.of(licence));
-        var same = holder.filter(h -> h.config().epoch() == next.config().epoch()).isPresent();
-        return new VotingParticipant(voter, Optional.of(next), sealedEpoch, firstPermanentRequest, same ? permanentVoters : Set.of());
+    /** Assigns this node to run the group. Permanent votes do not carry over to a new epoch. */
+    public VotingParticipant withConfig(VotingConfig config) {
+        var next = holder.map(h -> h.withConfig(config)).orElse(LeaseHolder.of(config));
+        var sameEpoch = holder.filter(h -> h.config().epoch() == next.config().epoch()).isPresent();
+        return new VotingParticipant(voter, Optional.of(next), sealedEpoch, firstPermanentRequest, sameEpoch ? permanentVoters : Set.of());
     }
 
-    /** What ran here up to this epoch is gone, and nothing follows under it. */
+    /** Releases the lease if its epoch is at most the given one. The group's pods on this node must have terminated. */
     public VotingParticipant release(long epoch) {
         return withHolder(holder.map(h -> h.config().epoch() <= epoch ? h.release() : h));
     }
 
-    /** From now on nobody gets its vote up to an epoch. Nothing changes while somebody has it. */
+    /** Seals all epochs up to the given one. Nothing changes while the voter is locked. */
     public VotingParticipant seal(long epoch, Duration now) {
-        var answer = voter.seal(epoch, now);
-        return sealedEpoch < epoch && answer.granted()
-                ? new VotingParticipant(answer.next(), holder, epoch, firstPermanentRequest, permanentVoters)
+        var response = voter.seal(epoch, now);
+        return sealedEpoch < epoch && response.granted()
+                ? new VotingParticipant(response.next(), holder, epoch, firstPermanentRequest, permanentVoters)
                 : this;
     }
 
-    /** It will not be here to ask again: from the question with this number on it asks for votes that never run out. */
+    /**
+     * Requests permanent votes from the given request number on, because the agent is shutting down and cannot renew
+     * the lease.
+     */
     public VotingParticipant requestPermanentVotes(long number) {
-        // Others may have been asked meanwhile, for votes that do run out.
+        // Another thread may already have used higher numbers to request expiring votes, so skip those. Numbers are
+        // compared by subtraction because they can overflow.
         var next = holder.stream().flatMap(h -> h.pendingRequests().keySet().stream())
                 .reduce(number, (a, b) -> b - a >= 0 ? b + 1 : a);
         return firstPermanentRequest.isPresent() ? this : new VotingParticipant(voter, holder, sealedEpoch, OptionalLong.of(next), permanentVoters);
     }
 
-    /** Whether enough others have promised never to have the group run elsewhere under this epoch. */
+    /** Returns whether a majority has granted permanent votes for the current epoch. */
     public boolean hasPermanentLease() {
         return holder.filter(h -> !h.released() && h.config().isMajority(permanentVoters)).isPresent();
     }
 
-    /** It asks all voters. */
+    /** Records that a request was sent to all voters. */
     public VotingParticipant recordRequest(long number, Duration now) {
         return withHolder(holder.map(h -> h.recordRequest(number, now)));
     }
 
-    /** What it asks; empty if it is not to run the group. */
+    /** Returns the request to send in this round, or empty if the node is not a holder or has released its lease. */
     public Optional<VoteRequest> nextRequest(Member self, Duration now) {
-        return holder.filter(h -> !h.released()).map(h -> h.nextRequest(self, now)).map(q -> firstPermanentRequest.isPresent()
-                ? new VoteRequest(q.requester(), q.epoch(), PersistedVote.NO_EXPIRY, q.wantsVote())
-                : q);
-    }
-
-    /** @param highest epoch that the voter knows of */
-    public VotingParticipant recordResponse(long number, Member by, boolean yes, long highest) {
-        var next = withHolder(holder.map(h -> h.recordResponse(number, by, yes, highest)));
-        // What was asked for an earlier epoch is known no more.
-        var known = holder.filter(h -> h.pendingRequests().containsKey(number)).isPresent();
-        if (!yes || !known || firstPermanentRequest.isEmpty() || number - firstPermanentRequest.getAsLong() < 0) {
-            return next;
-        }
-        var more = new HashSet<>(permanentVoters);
-        more.add(by);
-        return new VotingParticipant(voter, next.holder(), sealedEpoch, firstPermanentRequest, more);
+        return holder.filter(h -> !h.released()).map(h -> h.nextRequest(self, now)).map(request -> firstPermanentRequest.isPresent()
+                ? new VoteRequest(request.requester(), request.epoch(), PersistedVote.NO_EXPIRY, request.wantsVote())
+                : request);
     }
 
     /**
-     * Another asks for its vote.
+     * Records a voter's response.
      *
-     * @param settled epochs and their nodes, where nothing runs any more
+     * @param highestEpoch the highest epoch for which the voter has recently been asked to vote
      */
-    public Voter.Response respond(VoteRequest question, Duration now, Map<Long, String> settled) {
-        return voter.respond(question, now, settled);
+    public VotingParticipant recordResponse(long number, Member from, boolean granted, long highestEpoch) {
+        var next = withHolder(holder.map(h -> h.recordResponse(number, from, granted, highestEpoch)));
+        // Requests for an earlier epoch are no longer pending, so a late response to one is not a permanent vote.
+        var pending = holder.filter(h -> h.pendingRequests().containsKey(number)).isPresent();
+        if (!granted || !pending || firstPermanentRequest.isEmpty() || number - firstPermanentRequest.getAsLong() < 0) {
+            return next;
+        }
+        var voters = new HashSet<>(permanentVoters);
+        voters.add(from);
+        return new VotingParticipant(voter, next.holder(), sealedEpoch, firstPermanentRequest, voters);
     }
 
-    /** The same, with the vote that it has given now. */
+    /**
+     * Computes the response to a request. The caller persists the new vote and applies it with {@link #withVoter}.
+     *
+     * @param settledEpochs see {@link Voter#respond}
+     */
+    public Voter.Response respond(VoteRequest request, Duration now, Map<Long, String> settledEpochs) {
+        return voter.respond(request, now, settledEpochs);
+    }
+
     public VotingParticipant withVoter(Voter next) {
         return new VotingParticipant(next, holder, sealedEpoch, firstPermanentRequest, permanentVoters);
     }
 
-    /** Whether anybody may still want its vote for good. */
+    /**
+     * Returns whether this node's vote is granted and will expire. Its holder may still need to make the vote
+     * permanent, so an agent that shuts down waits.
+     */
     public boolean hasExpiringGrant(Duration now) {
         return !voter.isFree(now) && !voter.vote().isPermanent();
     }
 
-    /** Who has its vote now. */
+    /** Returns the member to which the voter is locked, if any. */
     public Optional<Member> currentGrantee(Duration now) {
         return voter.isFree(now) ? Optional.empty() : voter.vote().holder();
     }

@@ -16,7 +16,7 @@ class FinishedJobsTest {
 
     @ParameterizedTest
     @CsvSource({"Job, succeeded, db", "Job, failed by kubelet,", "StatefulSet, succeeded,"})
-    void that_a_job_has_succeeded_is_written_with_the_stop_of_its_pod(String kind, String end, String finished) {
+    void success_of_a_job_is_recorded_together_with_the_stop_of_its_pod(String kind, String end, String finished) {
         var s = Situation.of(Given.of("""
                 group: {nodes: [n1, n2, n3]}
                 record: {epoch: 1, claim: held n1, instances: [db-0 on n1], workloads: {main: %s db}}
@@ -30,10 +30,13 @@ class FinishedJobsTest {
                 });
     }
 
-    /** Its process may have ended in good order at a deadline. Or an earlier version has seen the end, and noted nothing. */
+    /**
+     * A pod may exit successfully although its Job failed at a deadline. An earlier operator version may also have seen
+     * the pod end without recording the Job as finished.
+     */
     @ParameterizedTest
     @CsvSource({"failed: DeadlineExceeded, {main: db},", "done: Complete, {}, db", "done: waits for its next run, {},"})
-    void what_a_job_says_itself_counts(String workload, String before, String finished) {
+    void status_of_the_job_takes_precedence(String workload, String before, String finished) {
         var s = Situation.of(Given.of("""
                 group: {nodes: [n1, n2, n3]}
                 workload: "%s"
@@ -44,7 +47,7 @@ class FinishedJobsTest {
     }
 
     @Test
-    void with_its_next_pod_the_work_begins_anew() {
+    void new_pod_clears_the_finished_mark() {
         assertThat(GroupRecord.EMPTY.withFinished(Map.of("main", "db")).madeBy("main", new Workload.Valid("Job", "db"))
                 .finished()).isEmpty();
     }

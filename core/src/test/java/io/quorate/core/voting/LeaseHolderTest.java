@@ -11,10 +11,10 @@ class LeaseHolderTest {
     private static final Member B = VotingConfigTest.member(2);
     private static final Member C = VotingConfigTest.member(3);
 
-    private static final VotingConfig LICENCE = new VotingConfig(5, VotingConfigTest.voters(3),
+    private static final VotingConfig CONFIG = new VotingConfig(5, VotingConfigTest.voters(3),
             LeaseTiming.of(Duration.ofSeconds(8)));
 
-    private final LeaseHolder fresh = LeaseHolder.of(LICENCE);
+    private final LeaseHolder fresh = LeaseHolder.of(CONFIG);
 
     @Test
     void one_vote_is_not_enough() {
@@ -22,7 +22,7 @@ class LeaseHolderTest {
     }
 
     @Test
-    void group_may_run_as_long_as_a_majority_of_votes_counts_from_when_they_were_asked_for() {
+    void lease_lasts_while_a_majority_of_votes_counts_from_the_request_time() {
         var holder = granted(granted(fresh, A, 103), B, 101);
 
         assertThat(holder.expiresAt()).isEqualTo(at(109));
@@ -30,86 +30,86 @@ class LeaseHolderTest {
     }
 
     @Test
-    void answer_that_comes_late_takes_nothing_away() {
+    void late_response_does_not_replace_a_newer_one() {
         var holder = fresh.recordRequest(1, at(100)).recordRequest(2, at(103)).recordResponse(2, A, true, 5).recordResponse(2, B, true, 5);
 
         assertThat(holder.recordResponse(1, B, true, 5)).isEqualTo(holder);
     }
 
-    /** Of an earlier start, or of a licence that it has no more; what counts no more is forgotten. */
+    /** The request may be from before a restart, too old to count, or for a previous config. */
     @Test
-    void answer_to_what_it_has_not_asked_does_not_count() {
+    void response_to_an_unknown_request_is_ignored() {
         var holder = fresh.recordRequest(1, at(100));
 
         assertThat(holder.recordResponse(7, A, true, 5)).isEqualTo(holder);
         assertThat(holder.recordRequest(2, at(108)).recordResponse(1, A, true, 5).grants()).isEmpty();
-        assertThat(holder.withConfig(licence(6)).recordResponse(1, A, true, 5)).isEqualTo(LeaseHolder.of(licence(6)));
+        assertThat(holder.withConfig(config(6)).recordResponse(1, A, true, 5)).isEqualTo(LeaseHolder.of(config(6)));
     }
 
     @Test
-    void who_says_no_and_who_has_no_vote_are_not_counted() {
+    void refusals_and_votes_of_non_voters_do_not_count() {
         var holder = granted(fresh, A, 103).recordResponse(103, B, false, 5).recordResponse(103, new Member("n3", 9), true, 5);
 
         assertThat(holder.expiresAt()).isEqualTo(Duration.ZERO);
     }
 
-    /** It is heard, and hears nobody: if it went on asking, the others would wait for it for ever. */
+    /** A node that can send but not receive would otherwise keep the voters locked indefinitely. */
     @Test
-    void votes_are_asked_for_only_while_a_majority_answers() {
+    void request_is_a_pre_vote_unless_a_majority_responds() {
         assertThat(fresh.nextRequest(A, at(100)).wantsVote()).isFalse();
 
-        var heard = fresh.recordRequest(1, at(100)).recordResponse(1, A, true, 5).recordResponse(1, B, false, 4);
+        var holder = fresh.recordRequest(1, at(100)).recordResponse(1, A, true, 5).recordResponse(1, B, false, 4);
 
-        assertThat(heard.nextRequest(A, at(103))).isEqualTo(new VoteRequest(A, 5, Duration.ofSeconds(10), true));
-        assertThat(heard.nextRequest(A, at(104)).wantsVote()).isFalse();
+        assertThat(holder.nextRequest(A, at(103))).isEqualTo(new VoteRequest(A, 5, Duration.ofSeconds(10), true));
+        assertThat(holder.nextRequest(A, at(104)).wantsVote()).isFalse();
     }
 
-    /** It asks for votes at once: who answered a moment ago is there. */
+    /** The holder skips the pre-vote, because the voters have just responded. */
     @Test
-    void under_a_new_epoch_it_knows_who_is_there() {
-        var holder = LeaseHolder.of(LICENCE).recordRequest(1, at(100)).recordResponse(1, A, true, 5).recordResponse(1, B, true, 5);
+    void reachability_carries_over_to_a_new_epoch() {
+        var holder = LeaseHolder.of(CONFIG).recordRequest(1, at(100)).recordResponse(1, A, true, 5).recordResponse(1, B, true, 5);
 
-        assertThat(holder.withConfig(licence(6)).nextRequest(A, at(101)).wantsVote()).isTrue();
+        assertThat(holder.withConfig(config(6)).nextRequest(A, at(101)).wantsVote()).isTrue();
     }
 
-    /** Another one follows, and may need each vote. */
+    /** The holder of the higher epoch may need every vote. */
     @Test
-    void who_has_lost_the_licence_and_hears_of_a_later_epoch_asks_for_no_votes() {
+    void holder_without_a_lease_stops_requesting_votes_when_a_voter_reports_a_higher_epoch() {
         var holder = granted(granted(fresh, A, 100), B, 100).recordRequest(107, at(107)).recordResponse(107, A, true, 5)
                 .recordResponse(107, C, false, 6);
 
         assertThat(holder.nextRequest(A, at(107)).wantsVote()).isTrue();
         assertThat(holder.nextRequest(A, at(108)).wantsVote()).isFalse();
 
-        var nobodyFollows = holder.recordRequest(109, at(109)).recordResponse(109, C, false, 5).recordResponse(109, A, true, 5);
-        assertThat(nobodyFollows.nextRequest(A, at(109)).wantsVote()).isTrue();
+        var noSuccessor = holder.recordRequest(109, at(109)).recordResponse(109, C, false, 5).recordResponse(109, A, true, 5);
+        assertThat(noSuccessor.nextRequest(A, at(109)).wantsVote()).isTrue();
     }
 
     @Test
-    void epoch_that_is_over_does_not_come_back() {
-        var over = granted(granted(fresh, A, 100), B, 100).release();
+    void released_epoch_cannot_be_resumed() {
+        var released = granted(granted(fresh, A, 100), B, 100).release();
 
-        assertThat(over.expiresAt()).isEqualTo(Duration.ZERO);
-        assertThat(over.withConfig(licence(4))).isEqualTo(over);
-        assertThat(over.withConfig(new VotingConfig(5, VotingConfigTest.voters(5), LICENCE.timing()))).isEqualTo(over);
-        assertThat(over.withConfig(licence(6))).isEqualTo(LeaseHolder.of(licence(6)));
+        assertThat(released.expiresAt()).isEqualTo(Duration.ZERO);
+        assertThat(released.withConfig(config(4))).isEqualTo(released);
+        assertThat(released.withConfig(new VotingConfig(5, VotingConfigTest.voters(5), CONFIG.timing()))).isEqualTo(released);
+        assertThat(released.withConfig(config(6))).isEqualTo(LeaseHolder.of(config(6)));
     }
 
     @Test
-    void while_an_epoch_lasts_it_stays_with_its_first_licence() {
+    void holder_keeps_the_first_config_of_an_epoch() {
         var holder = granted(granted(fresh, A, 100), B, 100);
-        var others = new VotingConfig(5, VotingConfigTest.voters(5), LICENCE.timing());
+        var others = new VotingConfig(5, VotingConfigTest.voters(5), CONFIG.timing());
 
-        assertThat(holder.withConfig(LICENCE)).isEqualTo(holder);
+        assertThat(holder.withConfig(CONFIG)).isEqualTo(holder);
         assertThat(holder.withConfig(others)).isEqualTo(holder);
     }
 
-    private static LeaseHolder granted(LeaseHolder holder, Member voter, long asked) {
-        return holder.recordRequest(asked, at(asked)).recordResponse(asked, voter, true, 5);
+    private static LeaseHolder granted(LeaseHolder holder, Member voter, long requestedAt) {
+        return holder.recordRequest(requestedAt, at(requestedAt)).recordResponse(requestedAt, voter, true, 5);
     }
 
-    private static VotingConfig licence(long epoch) {
-        return new VotingConfig(epoch, LICENCE.voters(), LICENCE.timing());
+    private static VotingConfig config(long epoch) {
+        return new VotingConfig(epoch, CONFIG.voters(), CONFIG.timing());
     }
 
     private static Duration at(long seconds) {

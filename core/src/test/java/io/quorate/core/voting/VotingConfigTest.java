@@ -17,31 +17,31 @@ class VotingConfigTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 5, 6, 7})
-    void any_that_grant_and_any_that_seal_have_a_voter_in_common(int all) {
-        var voters = voters(all);
-        var licence = licence(voters);
-        var grant = fewest(n -> licence.isMajority(voters.subList(0, n)));
-        var seal = fewest(n -> licence.isSealQuorum(voters.subList(0, n)));
+    void every_majority_overlaps_every_seal_quorum(int size) {
+        var voters = voters(size);
+        var config = config(voters);
+        var grant = smallest(n -> config.isMajority(voters.subList(0, n)));
+        var seal = smallest(n -> config.isSealQuorum(voters.subList(0, n)));
 
-        assertThat(grant + seal).isEqualTo(all + 1);
-        assertThat(grant).isGreaterThan(all / 2);
+        assertThat(grant + seal).isEqualTo(size + 1);
+        assertThat(grant).isGreaterThan(size / 2);
     }
 
-    private static int fewest(IntPredicate enough) {
+    private static int smallest(IntPredicate enough) {
         return IntStream.iterate(0, n -> n + 1).filter(enough).findFirst().orElseThrow();
     }
 
     @Test
-    void nobody_else_has_a_vote_and_nobody_has_two() {
-        var licence = licence(voters(3));
+    void non_voters_and_duplicate_votes_do_not_count() {
+        var config = config(voters(3));
 
-        assertThat(licence.isMajority(List.of(member(1), member(1), new Member("n2", 7), member(4)))).isFalse();
+        assertThat(config.isMajority(List.of(member(1), member(1), new Member("n2", 7), member(4)))).isFalse();
     }
 
     @Test
-    void two_voters_are_too_few() {
-        assertThatThrownBy(() -> licence(voters(2))).hasMessageStartingWith("needs 3 voters, each once, has ");
-        assertThatThrownBy(() -> licence(Collections.nCopies(3, member(1)))).hasMessageContaining("each once");
+    void fewer_than_three_distinct_voters_are_rejected() {
+        assertThatThrownBy(() -> config(voters(2))).hasMessageStartingWith("The voting config is rejected because it needs at least 3 voters without duplicates, but has ");
+        assertThatThrownBy(() -> config(Collections.nCopies(3, member(1)))).hasMessageContaining("without duplicates");
     }
 
     static Member member(long number) {
@@ -52,7 +52,7 @@ class VotingConfigTest {
         return LongStream.rangeClosed(1, size).mapToObj(VotingConfigTest::member).toList();
     }
 
-    private static VotingConfig licence(List<Member> voters) {
+    private static VotingConfig config(List<Member> voters) {
         return new VotingConfig(1, voters, LeaseTiming.of(Duration.ofSeconds(8)));
     }
 }

@@ -12,9 +12,10 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Machines that vote, in time as it passes: clocks go wrong by up to 1 %, messages are lost, late and doubled, nodes are cut off,
- * agents and machines start anew, disks are lost, two machines have one name. Somebody tells any node to run the group under any epoch, as operators do
- * whose records are old. In the end all is well again, and one is told so last.
+ * A randomized discrete-event simulation of the quorum lease. During the fault phase, clocks drift by up to 1 %,
+ * messages are lost, delayed and duplicated, nodes are partitioned, agents restart, machines reboot, a disk is lost,
+ * and two machines may share a name. Any node may be assigned any epoch, as by operators with stale records. In the
+ * recovery phase the faults stop, and one node is assigned the highest epoch.
  */
 final class VotingSimulation {
 
@@ -22,19 +23,19 @@ final class VotingSimulation {
     private static final long SECOND = 1000;
     private static final long FAULT_PHASE = 60 * SECOND;
     private static final long RECOVERY_PHASE = 70 * SECOND;
-    /** What it may take until the processes stand still. */
+    /** The time that a node may need to freeze the cgroups after its lease has expired. */
     private static final Duration FREEZE_DELAY = Duration.ofSeconds(1);
 
     private record Event(long time, long number, Runnable action) {}
 
-    /** One machine, and what its agent knows. */
+    /** One machine and the state of its agent. */
     private static final class Node {
         private Member member;
         private VotingParticipant participant;
         private double clockRate;
         private long bootedAt;
         private boolean partitioned;
-        /** Up to then something may run that was started under an earlier licence, or by votes that never run out. */
+        /** The time until which a pod may still run under an earlier config or a permanent lease. */
         private Duration earlierPermitUntil = Duration.ZERO;
 
         private Node(Member member) {
@@ -50,7 +51,7 @@ final class VotingSimulation {
     private final Set<Member> sealedBy = new HashSet<>();
     private final List<String> violations = new ArrayList<>();
     private long now;
-    /** Whether agents may end, and ask for votes that never run out. */
+    /** Whether agents may shut down and request permanent votes in this run. */
     private final boolean permanentVotesAllowed;
     private long nextEventNumber;
     private long nextRequestNumber;
@@ -80,21 +81,21 @@ final class VotingSimulation {
         schedule(0, this::injectFault);
     }
 
-    /** What went wrong; nothing if all is well. */
+    /** Runs both phases, and returns the violated invariants. */
     List<String> run() {
         while (now < FAULT_PHASE && violations.isEmpty()) {
             step();
         }
         recovering = true;
         nodes.forEach(n -> n.partitioned = false);
-        // Who runs the group so far goes on.
+        // The current holder is not stopped; it has to yield to the higher epoch by itself.
         assign(nodes.get(random.nextInt(nodes.size())), highestEpoch + 1);
         while (now < FAULT_PHASE + RECOVERY_PHASE && violations.isEmpty()) {
             step();
         }
-        // What was promised for good may keep the others from it.
+        // A permanent vote may legitimately block every other node.
         if (violations.isEmpty() && !permanentVotesAllowed && nodes.stream().noneMatch(this::isRunning)) {
-            violations.add("nobody runs the group though all is well");
+            violations.add("no node runs the group after the recovery phase");
         }
         return violations;
     }
@@ -122,7 +123,7 @@ final class VotingSimulation {
         return clock(node).compareTo(runsUntil(node)) < 0;
     }
 
-    /** Whatever it is told: what runs keeps its last permit up to its end. */
+    /** Returns until when the node's pods may run. They keep their last permit even if the assignment changes. */
     private static Duration runsUntil(Node node) {
         return node.participant.holder().map(LeaseHolder::expiresAt).filter(Duration::isPositive).map(t -> t.plus(FREEZE_DELAY))
                 .filter(t -> t.compareTo(node.earlierPermitUntil) > 0).orElse(node.earlierPermitUntil);
@@ -143,19 +144,21 @@ final class VotingSimulation {
         return Duration.ofMillis((long) ((now - node.bootedAt) * node.clockRate));
     }
 
-    private void schedule(long millis, Runnable what) {
-        events.add(new Event(now + millis, nextEventNumber++, what));
+    private void schedule(long millis, Runnable action) {
+        events.add(new Event(now + millis, nextEventNumber++, action));
     }
 
-    /** A holder asks each second. Who has started since does not know the question any more. */
+    /**
+     * Sends a holder's request to all voters, once a second. A holder that reboots in between ignores the responses.
+     */
     private void voteRound(Node node) {
-        var asked = nextRequestNumber++;
-        node.participant = node.participant.recordRequest(asked, clock(node));
-        node.participant.nextRequest(node.member, clock(node)).ifPresent(q -> nodes.forEach(v -> send(node, v, () -> {
-            var answer = v.participant.respond(q, clock(v), Map.of());
-            v.participant = v.participant.withVoter(answer.next());
-            var speaks = v.member;
-            send(v, node, () -> node.participant = node.participant.recordResponse(asked, speaks, answer.granted(), answer.next().highestEpoch()));
+        var requestNumber = nextRequestNumber++;
+        node.participant = node.participant.recordRequest(requestNumber, clock(node));
+        node.participant.nextRequest(node.member, clock(node)).ifPresent(request -> nodes.forEach(v -> send(node, v, () -> {
+            var response = v.participant.respond(request, clock(v), Map.of());
+            v.participant = v.participant.withVoter(response.next());
+            var responder = v.member;
+            send(v, node, () -> node.participant = node.participant.recordResponse(requestNumber, responder, response.granted(), response.next().highestEpoch()));
         })));
         if (node.participant.hasPermanentLease()) {
             node.earlierPermitUntil = PersistedVote.NO_EXPIRY;
@@ -203,8 +206,8 @@ final class VotingSimulation {
     private void assign(Node node, long epoch) {
         highestEpoch = Math.max(highestEpoch, epoch);
         if (epoch > epoch(node)) {
-            var most = clock(node).plus(LeaseTiming.PERMANENT_LEASE_GRACE).plus(FREEZE_DELAY);
-            node.earlierPermitUntil = runsUntil(node).compareTo(most) < 0 ? runsUntil(node) : most;
+            var graceEnd = clock(node).plus(LeaseTiming.PERMANENT_LEASE_GRACE).plus(FREEZE_DELAY);
+            node.earlierPermitUntil = runsUntil(node).compareTo(graceEnd) < 0 ? runsUntil(node) : graceEnd;
         }
         node.participant = node.participant.withConfig(config(epoch));
     }
@@ -214,7 +217,7 @@ final class VotingSimulation {
                 OptionalLong.empty(), Set.of());
     }
 
-    /** Its processes are gone, and so is what it had been granted. */
+    /** A reboot ends the node's pods, resets its clock, and discards the votes that it had received. */
     private void reboot(Node node) {
         node.bootedAt = now;
         node.earlierPermitUntil = Duration.ZERO;
@@ -225,11 +228,11 @@ final class VotingSimulation {
         node.earlierPermitUntil = Duration.ZERO;
         node.participant = node.participant.release(epoch(node));
         var member = node.member;
-        var ended = epoch(node);
-        nodes.forEach(v -> send(node, v, () -> v.participant = v.participant.withVoter(v.participant.voter().release(member, ended))));
+        var releasedEpoch = epoch(node);
+        nodes.forEach(v -> send(node, v, () -> v.participant = v.participant.withVoter(v.participant.voter().release(member, releasedEpoch))));
     }
 
-    /** Or another machine takes its name. One vote less is what the others can do without. */
+    /** Also models another machine that takes over the name. It happens once, because a majority must remain. */
     private void loseDisk(Node node) {
         if (disksLost == 0) {
             disksLost++;
@@ -239,7 +242,7 @@ final class VotingSimulation {
         }
     }
 
-    /** Somebody asks all voters whether an epoch is over. */
+    /** Asks all voters to seal the highest epoch, as the operator does before a failover. */
     private void seal() {
         if (epochToSeal != highestEpoch) {
             epochToSeal = highestEpoch;

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 @Tag("search")
 class VotingSimulationTest {
 
-    private static final long STORIES = Boolean.getBoolean("quorate.full") ? 2000 : 100;
+    private static final long RUNS = Boolean.getBoolean("quorate.full") ? 2000 : 100;
 
     @Test
-    void at_most_one_node_runs_the_group_and_in_the_end_one_does() {
-        assertThat(LongStream.range(0, STORIES).boxed().flatMap(
-                seed -> new VotingSimulation(seed).run().stream().map(w -> "story " + seed + ": " + w)).findFirst())
+    void at_most_one_node_runs_the_group_and_one_does_after_recovery() {
+        assertThat(LongStream.range(0, RUNS).boxed().flatMap(
+                seed -> new VotingSimulation(seed).run().stream().map(violation -> "seed " + seed + ": " + violation)).findFirst())
                 .isEmpty();
     }
 }

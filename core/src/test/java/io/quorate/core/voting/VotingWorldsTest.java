@@ -6,22 +6,25 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whatever three nodes do in whatever order, at most one of them runs the group. */
+/** Checks that at most one of three nodes runs the group, in every interleaving that {@link VotingWorld} reaches. */
 @Tag("search")
 class VotingWorldsTest {
 
     private static final boolean FULL = Boolean.getBoolean("quorate.full");
-    private static final int MANY = FULL ? 1_000_000 : 15_000;
-    /** A vote that comes late counts for less. */
-    private static final LeaseTiming TERMS = new LeaseTiming(Duration.ofSeconds(2), Duration.ofSeconds(2));
+    private static final int MAX_STATES = FULL ? 1_000_000 : 15_000;
+    /** A hold of two ticks, so that a delayed vote counts for less time than a prompt one. */
+    private static final LeaseTiming TIMING = new LeaseTiming(Duration.ofSeconds(2), Duration.ofSeconds(2));
 
-    /** The shortest stories, of up to some ten steps; under {@code -Pfull} more. {@code VotingModelTest} tells all. */
+    /**
+     * Covers traces of up to about ten steps, and longer ones with {@code -Pfull}. {@code VotingModelTest} searches the
+     * TLA+ model completely.
+     */
     @Test
     void at_most_one_node_runs_the_group_and_none_under_a_sealed_epoch() {
-        var search = VotingWorld.search(TERMS, MANY);
+        var search = VotingWorld.search(TIMING, MAX_STATES);
 
         System.out.printf("voting worlds: %,d%n", search.states());
         assertThat(search.violations()).isEmpty();
-        assertThat(search.states()).isGreaterThanOrEqualTo(MANY);
+        assertThat(search.states()).isGreaterThanOrEqualTo(MAX_STATES);
     }
 }
