@@ -43,13 +43,15 @@ public final class GateWebhook {
     public static TlsServer open(int port, BooleanSupplier addAgentVolume, AdmissionApi api, SecretApi secrets,
             Clock clock) {
         return new TlsServer(
-                new TlsServer.Endpoint("QUORATE_WEBHOOK_PORT", port, "/gate", e -> handle(e, addAgentVolume), CA_CHECK_INTERVAL),
+                new TlsServer.Endpoint("QUORATE_WEBHOOK_PORT", port, "/gate", e -> handle(e, addAgentVolume),
+                        CA_CHECK_INTERVAL),
                 () -> caBundle(api), secrets, clock);
     }
 
     static CaBundleTarget.CaBundle caBundle(AdmissionApi api) {
         var webhook = api.webhook(CONFIGURATION_NAME).orElseThrow(() -> new IllegalStateException(
-                "MutatingWebhookConfiguration " + CONFIGURATION_NAME + " is missing, so new pods of groups do not get the scheduling gate. Install the chart again"));
+                "MutatingWebhookConfiguration " + CONFIGURATION_NAME
+                        + " is missing, so new pods of groups do not get the scheduling gate. Install the chart again"));
         var client = webhook.getWebhooks().getFirst().getClientConfig();
         var pem = Optional.ofNullable(client.getCaBundle()).map(b -> Base64.getDecoder().decode(b))
                 .map(b -> new String(b, StandardCharsets.US_ASCII)).orElse("");
@@ -76,7 +78,8 @@ public final class GateWebhook {
                 // Drain the request, because a client that is still sending does not read the response.
                 exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
                 send(exchange, HttpURLConnection.HTTP_BAD_REQUEST, "text/plain",
-                        ("The request is rejected because it is not an AdmissionReview of a pod: " + e.getOriginalMessage()).getBytes(StandardCharsets.UTF_8));
+                        ("The request is rejected because it is not an AdmissionReview of a pod: "
+                                + e.getOriginalMessage()).getBytes(StandardCharsets.UTF_8));
             }
         }
     }

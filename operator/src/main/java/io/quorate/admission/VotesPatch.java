@@ -43,5 +43,7 @@ final class VotesPatch {
         }
     }
 
-    private static boolean containsAgentVolume(List<NewPod.Named> entries) { return entries.contains(new NewPod.Named(VOLUME)); }
+    private static boolean containsAgentVolume(List<NewPod.Named> entries) {
+        return entries.contains(new NewPod.Named(VOLUME));
+    }
 }

@@ -128,7 +128,8 @@ public final class AgentRegistry implements Agents {
         var before = Optional.ofNullable(groups.get(declared.uid()));
         if (before.filter(g -> g.record().equals(record) && g.declared().quorum().equals(declared.quorum()))
                 .isEmpty()) {
-            publishAssignments(new TrackedGroup(declared, record, before.flatMap(TrackedGroup::config), before.flatMap(TrackedGroup::configToSeal),
+            publishAssignments(new TrackedGroup(declared, record, before.flatMap(TrackedGroup::config),
+                    before.flatMap(TrackedGroup::configToSeal),
                     before.map(TrackedGroup::assignedNodes).orElse(Set.of())));
         }
     }
@@ -148,7 +149,8 @@ public final class AgentRegistry implements Agents {
     @Override
     public synchronized void seal(String uid, VotingConfig config) {
         Optional.ofNullable(groups.get(uid)).ifPresent(
-                g -> publishAssignments(new TrackedGroup(g.declared(), g.record(), g.config(), Optional.of(config), g.assignedNodes())));
+                g -> publishAssignments(new TrackedGroup(g.declared(), g.record(), g.config(), Optional.of(config),
+                        g.assignedNodes())));
     }
 
     /** Returns a group's epoch, or empty if this operator has not reconciled the group. */
@@ -197,7 +199,8 @@ public final class AgentRegistry implements Agents {
                 .map(c -> agents.get(c.node()))
                 .filter(state -> reports(uid, state.agent().member(), SyncRequest.GroupState::leaseHeld));
         return active.stream().flatMap(state -> state.config(uid).stream().flatMap(cfg -> cfg.voters().stream())
-                .filter(v -> reports(uid, v, SyncRequest.GroupState::hasFreeVote) && !connectivity.syncedAfter(v, state.agent().member())));
+                .filter(v -> reports(uid, v, SyncRequest.GroupState::hasFreeVote)
+                        && !connectivity.syncedAfter(v, state.agent().member())));
     }
 
     /**
@@ -206,8 +209,9 @@ public final class AgentRegistry implements Agents {
      */
     private void trackConnectivity(String node, SyncRequest.GroupState reported, boolean heldBefore) {
         var config = reported.config().orElseThrow();
-        if (reported.majorityReachable() != null && connectivity.trackPartition(reported.uid(), config, reported.leaseHeld(), heldBefore,
-                reported.majorityReachable())) {
+        if (reported.majorityReachable() != null
+                && connectivity.trackPartition(reported.uid(), config, reported.leaseHeld(), heldBefore,
+                        reported.majorityReachable())) {
             config.voters().forEach(v -> slot(v.node()).wake());
         }
         connectivity.trackMissingLease(reported.uid(), config, reported.leaseHeld(),
@@ -234,7 +238,8 @@ public final class AgentRegistry implements Agents {
         var current = observe(uid, record);
         lastObservations.put(uid, current);
         current.isolatedNodes()
-                .forEach(n -> isolations.computeIfAbsent(n, _ -> new Isolation(clock.get(), new HashSet<>())).groups().add(uid));
+                .forEach(n -> isolations.computeIfAbsent(n, _ -> new Isolation(clock.get(), new HashSet<>())).groups()
+                        .add(uid));
         return current;
     }
 
@@ -243,23 +248,30 @@ public final class AgentRegistry implements Agents {
                 .map(state -> state.groups().get(uid));
         var activeConfig = active.flatMap(SyncRequest.GroupState::config).filter(cfg -> cfg.epoch() == record.epoch());
         var config = record.mandate().flatMap(VotingRecord::config);
-        var sealable = config.filter(cfg -> cfg.isSealQuorum(Lists.filter(cfg.voters(), connectivity::syncedRecently).stream()
-                .filter(v -> reports(uid, v, SyncRequest.GroupState::hasFreeVote)).toList()));
+        var sealable = config
+                .filter(cfg -> cfg.isSealQuorum(Lists.filter(cfg.voters(), connectivity::syncedRecently).stream()
+                        .filter(v -> reports(uid, v, SyncRequest.GroupState::hasFreeVote)).toList()));
         var unavailable = nodesOf(record).stream().filter(n -> !syncedRecently(n) || !agents.get(n).error().isEmpty())
                 .collect(Collectors.toMap(n -> n, n -> syncedRecently(n) ? agents.get(n).error() : ""));
         return new AgentObservations(
                 nodesOf(record).stream().map(agents::get).filter(Objects::nonNull).map(state -> state.groups().get(uid))
-                        .filter(Objects::nonNull).mapToLong(SyncRequest.GroupState::epoch).filter(e -> e > record.epoch())
+                        .filter(Objects::nonNull).mapToLong(SyncRequest.GroupState::epoch)
+                        .filter(e -> e > record.epoch())
                         .max().orElse(0),
-                activeConfig.map(cfg -> new VotingRecord(cfg.epoch(), Optional.of(cfg), active.orElseThrow().guardedPods()))
+                activeConfig
+                        .map(cfg -> new VotingRecord(cfg.epoch(), Optional.of(cfg), active.orElseThrow().guardedPods()))
                         .filter(voting -> !voting.pods().isEmpty()),
                 active.map(SyncRequest.GroupState::unguardedPods).orElse(Set.of()),
                 activeConfig.flatMap(_ -> withdrawal(uid, record)),
                 areVotersOutdated(uid, record, activeConfig, active),
-                isolatedNodes(uid, sealable.filter(cfg -> cfg.epoch() == record.epoch()).flatMap(cfg -> record.claim().map(Claim::node)
-                        .filter(n -> isIsolated(n, uid, cfg)))),
-                unavailable, timing.isPresent() && unavailable.isEmpty(), false, sealable, connectivity.votesFreeFor(uid, sealable),
-                config.isPresent() && Optional.ofNullable(groups.get(uid)).flatMap(TrackedGroup::configToSeal).equals(config),
+                isolatedNodes(uid,
+                        sealable.filter(cfg -> cfg.epoch() == record.epoch())
+                                .flatMap(cfg -> record.claim().map(Claim::node)
+                                        .filter(n -> isIsolated(n, uid, cfg)))),
+                unavailable, timing.isPresent() && unavailable.isEmpty(), false, sealable,
+                connectivity.votesFreeFor(uid, sealable),
+                config.isPresent()
+                        && Optional.ofNullable(groups.get(uid)).flatMap(TrackedGroup::configToSeal).equals(config),
                 config.filter(cfg -> cfg.isSealQuorum(cfg.voters().stream()
                         .filter(v -> reports(uid, v, g -> g.sealedEpoch() >= cfg.epoch())).toList())));
     }
@@ -267,7 +279,8 @@ public final class AgentRegistry implements Agents {
     private Optional<AgentObservations.Withdrawal> withdrawal(String uid, GroupRecord record) {
         return timing.isEmpty()
                 ? Optional.of(AgentObservations.Withdrawal.LEAVING)
-                : Optional.of(AgentObservations.Withdrawal.PEERS_UNREACHABLE).filter(_ -> !connectivity.areVotesEnabled(uid, record.epoch()));
+                : Optional.of(AgentObservations.Withdrawal.PEERS_UNREACHABLE)
+                        .filter(_ -> !connectivity.areVotesEnabled(uid, record.epoch()));
     }
 
     /**
@@ -283,13 +296,15 @@ public final class AgentRegistry implements Agents {
             return false;
         }
         var group = Optional.ofNullable(groups.get(uid));
-        if (activeConfig.isPresent() && group.filter(g -> !AssignmentPlanner.usesVotes(g.declared(), record)).isPresent()) {
+        if (activeConfig.isPresent()
+                && group.filter(g -> !AssignmentPlanner.usesVotes(g.declared(), record)).isPresent()) {
             // The spec no longer allows votes. Without a new epoch, losing the old voters would still freeze the
             // cgroups.
             return true;
         }
         var next = group.flatMap(g -> timing.flatMap(
-                t -> AssignmentPlanner.freshConfig(g.declared(), record, knownAgents(record.owners().stream()), activeConfig, t)));
+                t -> AssignmentPlanner.freshConfig(g.declared(), record, knownAgents(record.owners().stream()),
+                        activeConfig, t)));
         return next.filter(cfg -> cfg.isMajority(Lists.filter(cfg.voters(), connectivity::syncedRecently))).isPresent()
                 && (record.withoutVotes() || !next.equals(activeConfig));
     }
@@ -319,12 +334,14 @@ public final class AgentRegistry implements Agents {
                 ? connectivity.isStartupOver()
                 : Optional.ofNullable(agentState.groups().get(uid)).filter(SyncRequest.GroupState::leaseHeld)
                         .flatMap(SyncRequest.GroupState::config).filter(config::equals).isPresent()
-                        && config.isSealQuorum(Lists.filter(config.voters(), v -> reports(uid, v, SyncRequest.GroupState::hasFreeVote)
-                                && connectivity.syncedAfter(v, agentState.agent().member())));
+                        && config.isSealQuorum(
+                                Lists.filter(config.voters(), v -> reports(uid, v, SyncRequest.GroupState::hasFreeVote)
+                                        && connectivity.syncedAfter(v, agentState.agent().member())));
     }
 
     private boolean syncedRecently(String node) {
-        return Optional.ofNullable(agents.get(node)).filter(state -> connectivity.syncedRecently(state.agent().member())).isPresent();
+        return Optional.ofNullable(agents.get(node))
+                .filter(state -> connectivity.syncedRecently(state.agent().member())).isPresent();
     }
 
     /** Returns whether the latest report of this exact member, not only of its node, satisfies a condition. */
@@ -344,15 +361,18 @@ public final class AgentRegistry implements Agents {
                 .flatMap(cfg -> cfg.voters().stream()).map(Member::node);
         var knownAgents = knownAgents(Stream.concat(nodes.stream(), voters));
         var configToSeal = group.configToSeal().filter(cfg -> hasUnprovenInstances(record, cfg));
-        var assignments = AssignmentPlanner.of(group.declared(), record, groupKeys.apply(uid), knownAgents, config, timing,
+        var assignments = AssignmentPlanner.of(group.declared(), record, groupKeys.apply(uid), knownAgents, config,
+                timing,
                 configToSeal.map(VotingConfig::epoch).orElse(0L));
         var unassigned = new HashSet<>(group.assignedNodes());
         unassigned.removeAll(assignments.keySet());
         unassigned.forEach(n -> slot(n).remove(uid));
         assignments.forEach((node, assignment) -> slot(node).put(assignment));
-        var assignedConfig = assignments.values().stream().flatMap(assignment -> assignment.config().stream()).findFirst();
-        var before = Optional.ofNullable(groups.put(uid, new TrackedGroup(group.declared(), record, assignedConfig.or(() -> config),
-                configToSeal, Set.copyOf(assignments.keySet()))));
+        var assignedConfig = assignments.values().stream().flatMap(assignment -> assignment.config().stream())
+                .findFirst();
+        var before = Optional
+                .ofNullable(groups.put(uid, new TrackedGroup(group.declared(), record, assignedConfig.or(() -> config),
+                        configToSeal, Set.copyOf(assignments.keySet()))));
         before.map(g -> nodesOf(g.record())).orElse(Set.of()).forEach(n -> groupsByNode.get(n).remove(uid));
         nodes.forEach(n -> groupsByNode.computeIfAbsent(n, _ -> new HashSet<>()).add(uid));
     }
@@ -384,6 +404,7 @@ public final class AgentRegistry implements Agents {
         }
         // The end of the startup grace period can change the observations, so the agent must sync again then.
         var startupRemaining = connectivity.startupRemaining();
-        return slot(node).await(knownVersion, startupRemaining.isZero() || startupRemaining.compareTo(timeout) > 0 ? timeout : startupRemaining);
+        return slot(node).await(knownVersion,
+                startupRemaining.isZero() || startupRemaining.compareTo(timeout) > 0 ? timeout : startupRemaining);
     }
 }

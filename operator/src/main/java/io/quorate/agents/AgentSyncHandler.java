@@ -69,15 +69,18 @@ public final class AgentSyncHandler implements HttpHandler {
             var body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
             var currentLeader = leader.get();
             if (currentLeader.isEmpty()) {
-                send(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "This operator replica is a standby and does not serve agents. Retry with the leader.");
+                send(exchange, HttpURLConnection.HTTP_UNAVAILABLE,
+                        "This operator replica is a standby and does not serve agents. Retry with the leader.");
                 return;
             }
             var node = Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
                     .filter(a -> a.startsWith(BEARER)).map(a -> a.substring(BEARER.length())).flatMap(authenticator);
             if (node.isEmpty()) {
-                send(exchange, HttpURLConnection.HTTP_UNAUTHORIZED, "The request is rejected because its bearer token could not be verified as that of a quorate-agent pod on a node.");
+                send(exchange, HttpURLConnection.HTTP_UNAUTHORIZED,
+                        "The request is rejected because its bearer token could not be verified as that of a quorate-agent pod on a node.");
             } else if (body.length > MAX_BODY_BYTES) {
-                send(exchange, HttpURLConnection.HTTP_ENTITY_TOO_LARGE, "The request is rejected because its body is larger than " + MAX_BODY_BYTES + " bytes.");
+                send(exchange, HttpURLConnection.HTTP_ENTITY_TOO_LARGE,
+                        "The request is rejected because its body is larger than " + MAX_BODY_BYTES + " bytes.");
             } else {
                 sync(exchange, currentLeader.get(), node.get(), new String(body, StandardCharsets.UTF_8));
             }
@@ -97,7 +100,8 @@ public final class AgentSyncHandler implements HttpHandler {
                 return;
             }
         } catch (IllegalArgumentException e) {
-            send(exchange, HttpURLConnection.HTTP_BAD_REQUEST, "The request is rejected because its body is not a valid sync request: " + e.getMessage());
+            send(exchange, HttpURLConnection.HTTP_BAD_REQUEST,
+                    "The request is rejected because its body is not a valid sync request: " + e.getMessage());
             return;
         }
         send(exchange, HttpURLConnection.HTTP_OK,
@@ -126,14 +130,16 @@ public final class AgentSyncHandler implements HttpHandler {
      *
      * @param localAddress the address at which this replica received the request
      */
-    public static SyncResponse awaitResponse(Leader leader, String node, SyncRequest request, InetSocketAddress localAddress,
+    public static SyncResponse awaitResponse(Leader leader, String node, SyncRequest request,
+            InetSocketAddress localAddress,
             Duration maxWait) throws InterruptedException {
         var snapshot = leader.registry().await(node, request.knownVersion(), maxWait);
         var unassigned = request.groups().stream().filter(g -> !snapshot.assignments().containsKey(g.uid())).toList();
         return SyncResponse.of(localAddress, snapshot.version(), snapshot.assignments().values(),
                 // A node must keep its vote for an epoch until a higher epoch exists. Otherwise it could vote twice.
                 uids(unassigned, g -> leader.registry().epoch(g.uid()).orElse(0) > g.epoch()),
-                uids(unassigned, g -> leader.registry().epoch(g.uid()).isEmpty() && leader.isDeleted(g.name(), g.uid())));
+                uids(unassigned,
+                        g -> leader.registry().epoch(g.uid()).isEmpty() && leader.isDeleted(g.name(), g.uid())));
     }
 
     private static List<String> uids(List<SyncRequest.GroupState> groups, Predicate<SyncRequest.GroupState> condition) {

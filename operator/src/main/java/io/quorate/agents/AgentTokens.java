@@ -63,13 +63,18 @@ public final class AgentTokens {
     private Optional<String> review(String token) {
         try {
             var status = api.review(token, AUDIENCE);
-            var verifiedUser = Optional.ofNullable(status.getUser()).filter(_ -> Boolean.TRUE.equals(status.getAuthenticated()))
+            var verifiedUser = Optional.ofNullable(status.getUser())
+                    .filter(_ -> Boolean.TRUE.equals(status.getAuthenticated()))
                     // An authenticator that ignores audiences would accept tokens that were issued for other services.
-                    .filter(_ -> status.getAudiences().contains(AUDIENCE)).filter(u -> agentUser.equals(u.getUsername()));
-            return verifiedUser.map(u -> Optional.ofNullable(u.getExtra()).orElse(Map.of()).getOrDefault(NODE_NAME_EXTRA, List.of()))
+                    .filter(_ -> status.getAudiences().contains(AUDIENCE))
+                    .filter(u -> agentUser.equals(u.getUsername()));
+            return verifiedUser.map(
+                    u -> Optional.ofNullable(u.getExtra()).orElse(Map.of()).getOrDefault(NODE_NAME_EXTRA, List.of()))
                     .filter(nodes -> nodes.size() == 1).map(List::getFirst);
         } catch (ApiException e) {
-            LOG.warn("Cannot verify an agent's token with a TokenReview; the request is rejected and the agent will retry: {}", e.getMessage());
+            LOG.warn(
+                    "Cannot verify an agent's token with a TokenReview; the request is rejected and the agent will retry: {}",
+                    e.getMessage());
             return Optional.empty();
         }
     }

@@ -28,7 +28,9 @@ final class DuplicateNodeDetector {
      */
     private record Presence(String address, boolean runsPods, Duration since, Duration lastSync) {
 
-        boolean overlaps(Presence other) { return lastSync.compareTo(other.since) > 0 && other.lastSync.compareTo(since) >= 0; }
+        boolean overlaps(Presence other) {
+            return lastSync.compareTo(other.since) > 0 && other.lastSync.compareTo(since) >= 0;
+        }
     }
 
     /**
@@ -56,10 +58,13 @@ final class DuplicateNodeDetector {
         var now = clock.get();
         var agents = recentAgents.computeIfAbsent(agent.node(), _ -> new HashMap<>());
         agents.values().removeIf(p -> now.minus(p.lastSync()).compareTo(PeerConnectivity.SYNC_TIMEOUT) >= 0);
-        var own = new Presence(address, runsPods, Optional.ofNullable(agents.remove(agent)).map(Presence::since).orElse(now),
+        var own = new Presence(address, runsPods,
+                Optional.ofNullable(agents.remove(agent)).map(Presence::since).orElse(now),
                 now);
         var other = agents.values().stream().filter(p -> p.overlaps(own)).min(PRECEDENCE);
         agents.put(agent, own);
-        return other.map(o -> new Duplicate(PRECEDENCE.compare(own, o) <= 0, "The machines " + address + " and " + o.address() + " both use the node name " + agent.node() + ". No pod that needs votes starts on this node until you power off or rename one of them"));
+        return other.map(o -> new Duplicate(PRECEDENCE.compare(own, o) <= 0,
+                "The machines " + address + " and " + o.address() + " both use the node name " + agent.node()
+                        + ". No pod that needs votes starts on this node until you power off or rename one of them"));
     }
 }

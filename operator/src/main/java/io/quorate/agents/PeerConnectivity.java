@@ -90,7 +90,8 @@ final class PeerConnectivity {
      * @param heldBefore whether it had one at its previous sync
      * @return whether a suspected partition has just begun, in which case all voters should sync at once
      */
-    boolean trackPartition(String uid, VotingConfig config, boolean leaseHeld, boolean heldBefore, boolean reachesMajority) {
+    boolean trackPartition(String uid, VotingConfig config, boolean leaseHeld, boolean heldBefore,
+            boolean reachesMajority) {
         var now = clock.get();
         var partition = Optional.ofNullable(partitions.get(uid)).filter(c -> c.config().equals(config));
         var begins = partition.isEmpty() && (leaseHeld || heldBefore);
@@ -99,8 +100,10 @@ final class PeerConnectivity {
             return false;
         }
         var since = partition.map(Partition::since).orElse(now);
-        var majoritySyncedAt = partition.flatMap(Partition::majoritySyncedAt).or(() -> Optional.of(now).filter(_ -> config.isMajority(config.voters()
-                .stream().filter(v -> lastSync.getOrDefault(v, Duration.ZERO).compareTo(since) >= 0).toList())));
+        var majoritySyncedAt = partition.flatMap(Partition::majoritySyncedAt)
+                .or(() -> Optional.of(now).filter(_ -> config.isMajority(config.voters()
+                        .stream().filter(v -> lastSync.getOrDefault(v, Duration.ZERO).compareTo(since) >= 0)
+                        .toList())));
         partitions.put(uid, new Partition(config, since, majoritySyncedAt));
         if (!reachesMajority && majoritySyncedAt.filter(t -> now.minus(t).compareTo(VOTE_ROUND) >= 0).isPresent()) {
             partitions.remove(uid);
@@ -112,7 +115,8 @@ final class PeerConnectivity {
     /** Returns the long poll timeout for a node: one round while it votes in a group with a suspected partition. */
     Duration pollTimeout(String node, Duration defaultTimeout) {
         partitions.values().removeIf(c -> clock.get().minus(c.since()).compareTo(SYNC_TIMEOUT) >= 0);
-        return partitions.values().stream().flatMap(c -> c.config().voters().stream()).anyMatch(v -> v.node().equals(node))
+        return partitions.values().stream().flatMap(c -> c.config().voters().stream())
+                .anyMatch(v -> v.node().equals(node))
                 && defaultTimeout.compareTo(VOTE_ROUND) > 0 ? VOTE_ROUND : defaultTimeout;
     }
 
@@ -166,7 +170,8 @@ final class PeerConnectivity {
 
     /** Returns whether votes may be tried again after a withdrawal. */
     boolean isBackoffOver(String uid) {
-        return Optional.ofNullable(withdrawals.get(uid)).filter(w -> clock.get().minus(w.since()).compareTo(w.backoff()) < 0)
+        return Optional.ofNullable(withdrawals.get(uid))
+                .filter(w -> clock.get().minus(w.since()).compareTo(w.backoff()) < 0)
                 .isEmpty();
     }
 

@@ -48,13 +48,16 @@ public final class AgentCoordinator implements AgentSyncHandler.Leader {
         }
         var now = System.nanoTime();
         var previousAttempt = lastAttempt.get();
-        if (annotationPending.get() && now - previousAttempt > RETRY_INTERVAL.toNanos() && lastAttempt.compareAndSet(previousAttempt, now)) {
+        if (annotationPending.get() && now - previousAttempt > RETRY_INTERVAL.toNanos()
+                && lastAttempt.compareAndSet(previousAttempt, now)) {
             annotationPending.set(false);
             try {
                 AgentCsiDriver.enable(api);
             } catch (ApiException e) {
                 annotationPending.set(true);
-                LOG.warn("Cannot annotate the CSIDriver quorate.io; new pods may run without votes until a retry at a later agent sync succeeds: {}", e.getMessage());
+                LOG.warn(
+                        "Cannot annotate the CSIDriver quorate.io; new pods may run without votes until a retry at a later agent sync succeeds: {}",
+                        e.getMessage());
             }
         }
     }
@@ -67,7 +70,8 @@ public final class AgentCoordinator implements AgentSyncHandler.Leader {
             return path.length == 2 && !hasUid(wakeups.group(path[0], path[1]), uid)
                     && !hasUid(api.group(path[0], path[1]), uid);
         } catch (ApiException e) {
-            LOG.debug("Cannot check whether group {} was deleted; its agents keep their state until a later sync: {}", name, e.getMessage());
+            LOG.debug("Cannot check whether group {} was deleted; its agents keep their state until a later sync: {}",
+                    name, e.getMessage());
             return false;
         }
     }

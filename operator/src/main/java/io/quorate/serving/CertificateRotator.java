@@ -51,7 +51,8 @@ final class CertificateRotator {
         // bundle below fails with a conflict instead of restoring the old CA.
         var bundle = target.read();
         var secret = SharedSecret.of(api);
-        var authority = read(secret).filter(a -> isValidFor(a.current(), CA_RENEW_BEFORE)).orElseGet(() -> renew(secret));
+        var authority = read(secret).filter(a -> isValidFor(a.current(), CA_RENEW_BEFORE))
+                .orElseGet(() -> renew(secret));
         var published = authority.pem().equals(bundle.pem());
         if (!published) {
             bundle.update().accept(authority.pem());
@@ -81,7 +82,8 @@ final class CertificateRotator {
             return Optional.of(CertificateAuthority.read(Base64.getDecoder().decode(data.get(CA_CERTIFICATES_KEY)),
                     Base64.getDecoder().decode(data.get(CA_PRIVATE_KEY))));
         } catch (GeneralSecurityException e) {
-            LOG.warn("Cannot parse the CA in Secret {}; replacing it with a new CA: {}", SharedSecret.NAME, e.getMessage());
+            LOG.warn("Cannot parse the CA in Secret {}; replacing it with a new CA: {}", SharedSecret.NAME,
+                    e.getMessage());
             return Optional.empty();
         }
     }

@@ -23,7 +23,8 @@ public final class SharedSecret {
     static Secret of(SecretApi api) {
         return api.secret(NAME)
                 .orElseThrow(
-                        () -> new IllegalStateException("Secret " + NAME + " is missing, so the operator cannot store its CA and keys. Install the chart again"));
+                        () -> new IllegalStateException("Secret " + NAME
+                                + " is missing, so the operator cannot store its CA and keys. Install the chart again"));
     }
 
     /**

@@ -44,7 +44,8 @@ public final class TlsServer implements AutoCloseable {
         try {
             server = HttpsServer.create(new InetSocketAddress(endpoint.port()), 0);
         } catch (IOException e) {
-            throw new IllegalArgumentException("Cannot listen on port " + endpoint.port() + " (" + e.getMessage() + "). Set " + endpoint.setting() + " to a free port", e);
+            throw new IllegalArgumentException("Cannot listen on port " + endpoint.port() + " (" + e.getMessage()
+                    + "). Set " + endpoint.setting() + " to a free port", e);
         }
         server.setHttpsConfigurator(new HttpsConfigurator(identity.context()));
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
@@ -58,7 +59,9 @@ public final class TlsServer implements AutoCloseable {
         try {
             rotator.reconcile();
         } catch (RuntimeException e) {
-            LOG.warn("Cannot update the TLS certificates of the endpoint {}; its clients may not trust this replica until a retry succeeds: {}", endpoint.path(), e.getMessage());
+            LOG.warn(
+                    "Cannot update the TLS certificates of the endpoint {}; its clients may not trust this replica until a retry succeeds: {}",
+                    endpoint.path(), e.getMessage());
             // Replicas that start together get conflicts, so API errors are retried soon.
             delay = e instanceof ApiException ? RETRY_DELAY : endpoint.checkInterval();
         }

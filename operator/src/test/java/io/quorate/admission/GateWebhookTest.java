@@ -79,7 +79,8 @@ class GateWebhookTest {
         assertRejected("{\"request\": {\"object\": {\"spec\": {}}}}", "The field request.uid is missing");
         assertRejected("{\"request\": {\"uid\": \"7\"}}", "The field request.object is missing");
         assertRejected("{\"request\": {\"uid\": \"7\", \"object\": {}}}", "The field request.object.spec is missing");
-        assertRejected("{\"request\": {\"uid\": \"7\", \"object\": {\"spec\": {\"tolerations\": 1}}}}", "Cannot deserialize");
+        assertRejected("{\"request\": {\"uid\": \"7\", \"object\": {\"spec\": {\"tolerations\": 1}}}}",
+                "Cannot deserialize");
     }
 
     @Test
@@ -92,7 +93,8 @@ class GateWebhookTest {
     void error_for_a_port_in_use_names_the_setting() {
         assertThatThrownBy(() -> GateWebhook.open(webhook.port(), () -> false, objects, objects, Clock.systemUTC()))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("Cannot listen on port " + webhook.port() + " (").hasMessageEndingWith("Set QUORATE_WEBHOOK_PORT to a free port");
+                .hasMessageStartingWith("Cannot listen on port " + webhook.port() + " (")
+                .hasMessageEndingWith("Set QUORATE_WEBHOOK_PORT to a free port");
     }
 
     @ParameterizedTest
@@ -107,7 +109,8 @@ class GateWebhookTest {
         objects.remove(MutatingWebhookConfiguration.class);
 
         assertThatThrownBy(() -> GateWebhook.caBundle(objects))
-                .hasMessage("MutatingWebhookConfiguration quorate-gate is missing, so new pods of groups do not get " + "the scheduling gate. Install the chart again");
+                .hasMessage("MutatingWebhookConfiguration quorate-gate is missing, so new pods of groups do not get "
+                        + "the scheduling gate. Install the chart again");
     }
 
     private void assertRejected(String body, String message) throws Exception {

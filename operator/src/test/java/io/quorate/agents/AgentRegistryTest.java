@@ -49,7 +49,8 @@ class AgentRegistryTest {
     }
 
     private static SyncRequest.GroupState holderState(boolean leaseHeld, String... guardedPods) {
-        return new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, VotingConfigJson.of(CONFIG), leaseHeld, Set.of(guardedPods),
+        return new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, VotingConfigJson.of(CONFIG), leaseHeld,
+                Set.of(guardedPods),
                 Set.of(), "w1", 0, true);
     }
 
@@ -64,7 +65,8 @@ class AgentRegistryTest {
     }
 
     private static SyncRequest.GroupState voterState(long epoch, String node, long sealedEpoch) {
-        return new SyncRequest.GroupState(GROUP, "shop/orders-db", epoch, null, false, Set.of(), Set.of(), node, sealedEpoch,
+        return new SyncRequest.GroupState(GROUP, "shop/orders-db", epoch, null, false, Set.of(), Set.of(), node,
+                sealedEpoch,
                 null);
     }
 
@@ -137,8 +139,10 @@ class AgentRegistryTest {
         }
 
         assertThat(observe(AssignmentPlannerTest.RUNNING).withdrawal())
-                .isEqualTo(Optional.of(AgentObservations.Withdrawal.PEERS_UNREACHABLE).filter(_ -> connectedAgents > 1));
-        assertThat(assignmentsOf(1).assignments().get(GROUP).config()).as("the withdrawal must be recorded first").contains(CONFIG);
+                .isEqualTo(
+                        Optional.of(AgentObservations.Withdrawal.PEERS_UNREACHABLE).filter(_ -> connectedAgents > 1));
+        assertThat(assignmentsOf(1).assignments().get(GROUP).config()).as("the withdrawal must be recorded first")
+                .contains(CONFIG);
 
         reconcile(AssignmentPlannerTest.RUNNING + "  votes: withdrawn");
         assertThat(assignmentsOf(1).assignments().get(GROUP)).returns(true, Assignment::withdrawn)
@@ -213,7 +217,8 @@ class AgentRegistryTest {
 
         assertThat(registry.recordSync("w2", new SyncRequest(2, "10.0.0.2", 7412, "", List.of(holderState(false)),
                 "/var/lib/quorate is full"))).as("a running group is enqueued too").isNotEmpty();
-        assertThat(observe(AssignmentPlannerTest.RUNNING).unavailableAgents()).isEqualTo(Map.of("w2", "/var/lib/quorate is full"));
+        assertThat(observe(AssignmentPlannerTest.RUNNING).unavailableAgents())
+                .isEqualTo(Map.of("w2", "/var/lib/quorate is full"));
 
         sync(2);
         assertThat(observe(AssignmentPlannerTest.RUNNING).unavailableAgents()).isEmpty();
@@ -264,9 +269,10 @@ class AgentRegistryTest {
             now = now.plusSeconds(20);
         }
 
-        assertThat(observe(AssignmentPlannerTest.RUNNING)).returns(Optional.empty(), AgentObservations::withdrawal).returns(
-                7L,
-                AgentObservations::newerEpoch);
+        assertThat(observe(AssignmentPlannerTest.RUNNING)).returns(Optional.empty(), AgentObservations::withdrawal)
+                .returns(
+                        7L,
+                        AgentObservations::newerEpoch);
     }
 
     @Test
@@ -284,7 +290,8 @@ class AgentRegistryTest {
 
     /** Two of three voters are a seal quorum. */
     @Test
-    void epoch_is_sealable_when_enough_votes_are_free_and_sealed_when_enough_voters_confirm() throws InterruptedException {
+    void epoch_is_sealable_when_enough_votes_are_free_and_sealed_when_enough_voters_confirm()
+            throws InterruptedException {
         Stream.of(1, 2, 3).forEach(this::sync);
         var withVotes = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
         reconcile(withVotes);

@@ -94,16 +94,19 @@ class AgentSyncHandlerTest {
     @Test
     void agent_keeps_its_state_until_the_group_is_deleted_or_has_a_higher_epoch_without_it() throws Exception {
         var response = SyncResponse.read(post("Bearer token of w9", requestBody(
-                new SyncRequest.GroupState("group-uid", "shop/orders-db", 2, null, false, Set.of(), Set.of(), "", 0, null),
+                new SyncRequest.GroupState("group-uid", "shop/orders-db", 2, null, false, Set.of(), Set.of(), "", 0,
+                        null),
                 new SyncRequest.GroupState("gone-uid", "shop/gone", 7, null, false, Set.of(), Set.of(), "", 0, null),
-                new SyncRequest.GroupState("other-uid", "shop/not-reconciled-yet", 1, null, false, Set.of(), Set.of(), "",
+                new SyncRequest.GroupState("other-uid", "shop/not-reconciled-yet", 1, null, false, Set.of(), Set.of(),
+                        "",
                         0, null)))
                 .body());
         assertThat(response.unassignedGroups()).containsExactly("group-uid");
         assertThat(response.deletedGroups()).containsExactly("gone-uid");
 
         assertThat(SyncResponse.read(post("Bearer token of w9", requestBody(
-                new SyncRequest.GroupState("group-uid", "shop/orders-db", 3, null, false, Set.of(), Set.of(), "", 0, null)))
+                new SyncRequest.GroupState("group-uid", "shop/orders-db", 3, null, false, Set.of(), Set.of(), "", 0,
+                        null)))
                 .body()).unassignedGroups()).isEmpty();
     }
 
@@ -120,7 +123,8 @@ class AgentSyncHandlerTest {
                     + "\"groups\":[null]}"})
     void invalid_body_is_rejected_with_a_reason(String body) throws Exception {
         assertThat(post("Bearer token of w1", body)).returns(400, HttpResponse::statusCode)
-                .satisfies(r -> assertThat(r.body()).startsWith("The request is rejected because its body is not a valid sync request: "));
+                .satisfies(r -> assertThat(r.body())
+                        .startsWith("The request is rejected because its body is not a valid sync request: "));
     }
 
     @Test
@@ -134,7 +138,8 @@ class AgentSyncHandlerTest {
                 r -> assertThat(r.body()).contains("10.0.0.1", "10.0.0.2", "both use the node name w1"));
         assertThat(registry.await("w1", "", Duration.ZERO).assignments().get("group-uid").peers())
                 .containsOnlyKeys(new Member("w1", 1));
-        assertThat(registry.observations("group-uid", GroupRecord.EMPTY.withOwners(List.of("w1"))).unavailableAgents().get("w1"))
+        assertThat(registry.observations("group-uid", GroupRecord.EMPTY.withOwners(List.of("w1"))).unavailableAgents()
+                .get("w1"))
                 .contains("both use the node name w1");
     }
 

@@ -28,7 +28,8 @@ class PeerConnectivityTest {
 
     private boolean report(boolean leaseHeld, boolean heldBefore, boolean reachesMajority) {
         sync(1);
-        return connectivity.trackPartition(GROUP, new VotingConfig(epoch, NODES, LeaseTiming.of(Duration.ofSeconds(8))), leaseHeld, heldBefore,
+        return connectivity.trackPartition(GROUP, new VotingConfig(epoch, NODES, LeaseTiming.of(Duration.ofSeconds(8))),
+                leaseHeld, heldBefore,
                 reachesMajority);
     }
 
@@ -114,6 +115,7 @@ class PeerConnectivityTest {
         assertThat(connectivity.pollTimeout("w4", defaultTimeout)).isEqualTo(defaultTimeout);
 
         advance(Duration.ofMinutes(1));
-        assertThat(connectivity.pollTimeout("w2", defaultTimeout)).as("the suspicion has timed out").isEqualTo(defaultTimeout);
+        assertThat(connectivity.pollTimeout("w2", defaultTimeout)).as("the suspicion has timed out")
+                .isEqualTo(defaultTimeout);
     }
 }

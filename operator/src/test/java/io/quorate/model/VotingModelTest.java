@@ -71,7 +71,8 @@ class VotingModelTest {
     @BeforeAll
     static void sample() {
         var names = Stream.concat(HOLDS.stream(), VIOLATED.stream()).toList();
-        sampled = new Sampler<String>(VotingModelTest.class, q -> q, (_, file) -> Area.MODELS.contains(file) || Area.VOTING.contains(file), 3)
+        sampled = new Sampler<String>(VotingModelTest.class, q -> q,
+                (_, file) -> Area.MODELS.contains(file) || Area.VOTING.contains(file), 3)
                 .from(names);
     }
 

@@ -162,7 +162,8 @@ class CertificateRotatorTest {
         cluster.secret = Optional.empty();
 
         assertThatThrownBy(() -> first.reconcile(START))
-                .hasMessage("Secret quorate-webhook is missing, so the operator cannot store its CA and keys. " + "Install the chart again");
+                .hasMessage("Secret quorate-webhook is missing, so the operator cannot store its CA and keys. "
+                        + "Install the chart again");
     }
 
     /** Lets another replica act between the read of the Secret and its update. */

@@ -165,7 +165,7 @@
 - {rule: a lost record never lowers the epoch, file: core/rules/Rebuild.java, find: "var epoch = Math.max(before.epoch(), s.floor());", replace: "var epoch = before.epoch();"}
 - {rule: the floor looks at the status, file: core/owners/Situation.java, find: "Math.max(state.shownEpoch(), ", replace: "Math.max(0, "}
 - {rule: the floor looks at what the nodes have voted for, file: core/owners/Situation.java, find: "state.surroundings().testimony().newerEpoch()", replace: "0L"}
-- {rule: who waits for votes that another node has does not do without, file: agents/AgentRegistry.java, find: "state.hasFreeVote() || state.votedFor().equals(node)", replace: "true"}
+- {rule: votes are not withdrawn while another node holds them, file: agents/AgentRegistry.java, find: "state.hasFreeVote() || state.votedFor().equals(node)", replace: "true"}
 - {rule: the floor looks at the pods, file: core/owners/Situation.java, find: "floor = Math.max(floor, pod.epoch().orElse(0));", replace: ""}
 - {rule: the floor looks at the allocations, file: core/owners/Situation.java, find: "floor = Math.max(floor, allotted.map(a -> a.epoch() - ahead).orElse(0L));", replace: ""}
 - {rule: what passed the gate goes into a rebuilt record, file: core/rules/Rebuild.java, find: "for (var pod : s.unknowns()) {", replace: "for (var pod : List.<io.quorate.core.state.ObservedPod>of()) {"}
@@ -458,9 +458,9 @@
 - {rule: the room of a pod that is made anew is kept, file: core/rules/Starting.java, find: "there.filter(a -> replaced(s))", replace: "there.filter(a -> false)"}
 - {rule: a dry run that was refused opens nothing, file: observe/workload/GateCheck.java, find: "return e.getMessage().contains(SHOWN) || failed(e) && (seen || e.getMessage().contains(WEBHOOK))", replace: "return true"}
 - {rule: a replica of the webhook that died keeps no group on its node, file: observe/workload/GateCheck.java, find: "(seen || e.getMessage().contains(WEBHOOK))", replace: "seen"}
-- {rule: the webhook puts on the gate beside others, file: admission/GatePatch.java, find: "gates.stream().noneMatch(g -> g.name().equals(Names.GATE))", replace: "false"}
-- {rule: the webhook lets no pod be evicted from a silent node, file: admission/GatePatch.java, find: "addTolerations(spec.tolerations(), patch);", replace: ""}
-- {rule: callers know an authority before they are shown what it signed, file: serving/CertificateRotator.java, find: "published && !isUpToDate(", replace: "!isUpToDate("}
+- {rule: the webhook adds the gate to a pod that has other gates, file: admission/GatePatch.java, find: "gates.stream().noneMatch(g -> g.name().equals(Names.GATE))", replace: "false"}
+- {rule: the webhook prevents eviction from a lost node, file: admission/GatePatch.java, find: "addTolerations(spec.tolerations(), patch);", replace: ""}
+- {rule: a new CA is published before its certificates are served, file: serving/CertificateRotator.java, find: "published && !isUpToDate(", replace: "!isUpToDate("}
 - {rule: a dry run that shows no gate opens nothing, file: observe/workload/GateCheck.java, find: "return gated", replace: "return true"}
 - {rule: a dry run is made again, file: observe/workload/GateCheck.java, find: "nanoTime.getAsLong() - last.at() <", replace: "0 <"}
 # Who goes first where room is short
@@ -518,7 +518,7 @@
 - {rule: a pod that its StatefulSet removes is not let through, file: observe/workload/WorkloadReading.java, find: "found.kept().filter(k -> !k.equals(pod.getMetadata().getName()))", replace: "found.kept().filter(k -> false)"}
 - {rule: a Deployment that adds a pod beside the old one is refused, file: observe/workload/WorkloadReading.java, find: "return !surge.toString().matches(\"0+%?\");", replace: "return false;"}
 - {rule: who waits to hear that a proven stopped pod has failed hears it, file: core/rules/Stopping.java, find: "!pod.awaited().isEmpty()", replace: "false"}
-- {rule: nobody has a pod made without quorum, file: core/rules/NextPod.java, find: "s.declared().run() != Declaration.Run.ALWAYS || !s.quorum().yes()", replace: "false"}
+- {rule: no pod creation is retried without quorum, file: core/rules/NextPod.java, find: "s.declared().run() != Declaration.Run.ALWAYS || !s.quorum().yes()", replace: "false"}
 - {rule: nothing is stopped for a pod that would be refused, file: core/rules/ClaimReview.java, find: ".refusing()", replace: ".refusing().filter(_ -> false)"}
 - {rule: a refusal that looks like a lost race is told, file: act/Actor.java, find: "&& unchanged(seen, sight).isEmpty()", replace: ""}
 - {rule: an owner that a claim excludes is passed over, file: observe/capacity/Barriers.java, find: ".filter(n -> !n.equals(node.getMetadata().getName())).map(n -> \"PersistentVolumeClaim \"", replace: ".filter(n -> false).map(n -> \"PersistentVolumeClaim \""}
@@ -576,97 +576,97 @@
 - {rule: a method that selects a node no more is for one that is gone alone, file: observe/node/Fences.java, find: ".filter(f -> !asksAbout(f, node))", replace: ""}
 - {rule: a pending taint change makes a fence read live, file: reconcile/CachedFenceEvaluator.java, find: "|| reader.taint(state, plan, node, methods) != FenceTaint.NOTHING", replace: ""}
 # Who may run a group, as the nodes decide it
-- {rule: a voter that starts anew keeps to what it may have granted a moment ago, file: core/voting/Voter.java, find: "now.plus(vote.lockAfterRestart())", replace: "now"}
-- {rule: nor does it forget for how long a node may live by earlier votes, file: core/voting/Voter.java, find: "now.plus(vote.lockAfterRestart())", replace: "now.plus(vote.lock())"}
+- {rule: a restarted voter stays locked, file: core/voting/Voter.java, find: "now.plus(vote.lockAfterRestart())", replace: "now"}
+- {rule: a restarted voter keeps its inherited lock, file: core/voting/Voter.java, find: "now.plus(vote.lockAfterRestart())", replace: "now.plus(vote.lock())"}
 - {rule: an epoch is granted to one node, file: core/voting/Voter.java, find: "var renewal = sameHolder && vote.epoch() == epoch;", replace: "var renewal = vote.epoch() == epoch;"}
-- {rule: nobody else gets a vote that may count still, file: core/voting/Voter.java, find: "&& (sameHolder || holderStopped || isFree(now))", replace: ""}
-- {rule: an epoch is sealed once nobody lives by the last grant, file: core/voting/Voter.java, find: "if (!isFree(now)) {", replace: "if (false) {"}
-- {rule: what is sealed is granted to nobody, file: core/voting/Voter.java, find: "vote.epoch() > epoch ? this", replace: "vote.epoch() >= epoch ? this"}
-- {rule: the end of an earlier epoch frees no vote, file: core/voting/Voter.java, find: "vote.isGrantedTo(holder) && vote.epoch() <= epoch", replace: "vote.isGrantedTo(holder)"}
-- {rule: a group runs by a majority of votes, file: core/voting/LeaseHolder.java, find: ".skip(config.majority() - 1L)", replace: ""}
-- {rule: who hears nobody asks for no votes, file: core/voting/LeaseHolder.java, find: ".compareTo(REACHABILITY_WINDOW) > 0", replace: ".compareTo(REACHABILITY_WINDOW) > 9"}
-- {rule: an answer that comes late takes nothing away, file: core/voting/LeaseHolder.java, find: "BinaryOperator.maxBy(order)", replace: "(a, b) -> b"}
-- {rule: those that seal have a voter in common with those that grant, file: core/voting/VotingConfig.java, find: "count(votes) > voters.size() - majority()", replace: "count(votes) >= voters.size() - majority()"}
-- {rule: nobody has two votes, file: core/voting/VotingConfig.java, find: "voters.stream().filter(votes::contains).count()", replace: "votes.size()"}
-- {rule: a vote is kept for longer than it counts, file: core/voting/LeaseTiming.java, find: "hold.plus(MARGIN)", replace: "hold"}
-- {rule: who has lost the licence makes room for a later epoch, file: core/voting/LeaseHolder.java, find: "&& (highestEpoch <= config.epoch() || now.compareTo(expiresAt()) < 0)", replace: ""}
-- {rule: an answer counts from its own question, file: core/voting/LeaseHolder.java, find: "pendingRequests.get(number)", replace: "pendingRequests.values().stream().findFirst().orElse(null)"}
-- {rule: an epoch that is over does not come back, file: core/voting/LeaseHolder.java, find: "return other.epoch() > config.epoch()", replace: "return !other.equals(config)"}
-- {rule: votes that are split become free for a later epoch, file: core/voting/Voter.java, find: "refreshesHighest ? epoch : knownEpoch", replace: "knownEpoch"}
-- {rule: a later epoch that nobody asks for any more is forgotten, file: core/voting/Voter.java, find: "now.compareTo(highestEpochUntil) < 0 ? highestEpoch : 0", replace: "highestEpoch"}
-- {rule: a later epoch is known as long as somebody asks for it, file: core/voting/Voter.java, find: "request.wantsVote() && epoch >= knownEpoch", replace: "request.wantsVote() && epoch > knownEpoch"}
-- {rule: who only looks keeps nobody from asking, file: core/voting/Voter.java, find: "request.wantsVote() && epoch >= knownEpoch", replace: "epoch >= knownEpoch"}
-- {rule: a question that comes late does not shorten what a start waits for, file: core/voting/Voter.java, find: "renewal && vote.lock().compareTo(request.lock()) > 0 ? vote.lock() : request.lock()", replace: "request.lock()"}
-- {rule: it takes a majority to let a group run for good, file: core/voting/VotingParticipant.java, find: "h.config().isMajority(permanentVoters)", replace: "!permanentVoters.isEmpty()"}
-- {rule: a vote that was asked for some seconds is none for good, file: core/voting/VotingParticipant.java, find: "|| number - firstPermanentRequest.getAsLong() < 0", replace: ""}
-- {rule: a refusal is no vote for good, file: core/voting/VotingParticipant.java, find: "if (!granted || !pending ||", replace: "if (!pending ||"}
-- {rule: a vote for good that was asked for an earlier epoch is none for this one, file: core/voting/VotingParticipant.java, find: "|| !pending ||", replace: "||"}
-- {rule: what a node may have forgotten gets no vote, file: core/voting/VotingParticipant.java, find: "persistentState().equals(VoterState.NONE) ?", replace: "false ?"}
-- {rule: nothing is sealed while somebody has the vote, file: core/voting/VotingParticipant.java, find: "sealedEpoch < epoch && response.granted()", replace: "sealedEpoch < epoch"}
-- {rule: who ends asks for votes that last, file: core/voting/VotingParticipant.java, find: "new VoteRequest(request.requester(), request.epoch(), PersistedVote.NO_EXPIRY, request.wantsVote())", replace: "request"}
+- {rule: a locked voter refuses other nodes, file: core/voting/Voter.java, find: "&& (sameHolder || holderStopped || isFree(now))", replace: ""}
+- {rule: an epoch is sealed only after the lock expires, file: core/voting/Voter.java, find: "if (!isFree(now)) {", replace: "if (false) {"}
+- {rule: a sealed epoch is granted to no node, file: core/voting/Voter.java, find: "vote.epoch() > epoch ? this", replace: "vote.epoch() >= epoch ? this"}
+- {rule: the release of a lower epoch does not unlock the voter, file: core/voting/Voter.java, find: "vote.isGrantedTo(holder) && vote.epoch() <= epoch", replace: "vote.isGrantedTo(holder)"}
+- {rule: a lease needs a majority of votes, file: core/voting/LeaseHolder.java, find: ".skip(config.majority() - 1L)", replace: ""}
+- {rule: a holder that receives no responses sends only pre-votes, file: core/voting/LeaseHolder.java, find: ".compareTo(REACHABILITY_WINDOW) > 0", replace: ".compareTo(REACHABILITY_WINDOW) > 9"}
+- {rule: a late response does not replace a newer one, file: core/voting/LeaseHolder.java, find: "BinaryOperator.maxBy(order)", replace: "(a, b) -> b"}
+- {rule: a seal quorum overlaps every majority, file: core/voting/VotingConfig.java, find: "count(votes) > voters.size() - majority()", replace: "count(votes) >= voters.size() - majority()"}
+- {rule: a duplicate vote does not count, file: core/voting/VotingConfig.java, find: "voters.stream().filter(votes::contains).count()", replace: "votes.size()"}
+- {rule: the lock time is longer than the hold time, file: core/voting/LeaseTiming.java, find: "hold.plus(MARGIN)", replace: "hold"}
+- {rule: a holder without a lease yields to a higher epoch, file: core/voting/LeaseHolder.java, find: "&& (highestEpoch <= config.epoch() || now.compareTo(expiresAt()) < 0)", replace: ""}
+- {rule: a vote counts from its own request, file: core/voting/LeaseHolder.java, find: "pendingRequests.get(number)", replace: "pendingRequests.values().stream().findFirst().orElse(null)"}
+- {rule: a released epoch cannot be resumed, file: core/voting/LeaseHolder.java, find: "return other.epoch() > config.epoch()", replace: "return !other.equals(config)"}
+- {rule: a voter reports the highest requested epoch, file: core/voting/Voter.java, find: "refreshesHighest ? epoch : knownEpoch", replace: "knownEpoch"}
+- {rule: a higher epoch that is no longer requested is forgotten, file: core/voting/Voter.java, find: "now.compareTo(highestEpochUntil) < 0 ? highestEpoch : 0", replace: "highestEpoch"}
+- {rule: a higher epoch is remembered while it is requested, file: core/voting/Voter.java, find: "request.wantsVote() && epoch >= knownEpoch", replace: "request.wantsVote() && epoch > knownEpoch"}
+- {rule: a pre-vote does not raise the highest epoch, file: core/voting/Voter.java, find: "request.wantsVote() && epoch >= knownEpoch", replace: "epoch >= knownEpoch"}
+- {rule: a reordered request does not shorten the persisted lock, file: core/voting/Voter.java, find: "renewal && vote.lock().compareTo(request.lock()) > 0 ? vote.lock() : request.lock()", replace: "request.lock()"}
+- {rule: a permanent lease needs a majority, file: core/voting/VotingParticipant.java, find: "h.config().isMajority(permanentVoters)", replace: "!permanentVoters.isEmpty()"}
+- {rule: an expiring vote does not count as permanent, file: core/voting/VotingParticipant.java, find: "|| number - firstPermanentRequest.getAsLong() < 0", replace: ""}
+- {rule: a refusal does not count as a permanent vote, file: core/voting/VotingParticipant.java, find: "if (!granted || !pending ||", replace: "if (!pending ||"}
+- {rule: a permanent vote for an earlier epoch does not count, file: core/voting/VotingParticipant.java, find: "|| !pending ||", replace: "||"}
+- {rule: a node without state refuses earlier epochs, file: core/voting/VotingParticipant.java, find: "persistentState().equals(VoterState.NONE) ?", replace: "false ?"}
+- {rule: a locked participant seals nothing, file: core/voting/VotingParticipant.java, find: "sealedEpoch < epoch && response.granted()", replace: "sealedEpoch < epoch"}
+- {rule: an agent that shuts down requests permanent votes, file: core/voting/VotingParticipant.java, find: "new VoteRequest(request.requester(), request.epoch(), PersistedVote.NO_EXPIRY, request.wantsVote())", replace: "request"}
 
 # What agents are told
-- {rule: while an epoch lasts nobody else gets a vote, file: agents/AssignmentPlanner.java, find: "previous.filter(cfg -> cfg.epoch() == record.epoch())", replace: "Optional.<VotingConfig>empty()"}
+- {rule: the voters do not change within an epoch, file: agents/AssignmentPlanner.java, find: "previous.filter(cfg -> cfg.epoch() == record.epoch())", replace: "Optional.<VotingConfig>empty()"}
 - {rule: a group without agents on all owners runs without votes, file: agents/AssignmentPlanner.java, find: "members.keySet().containsAll(record.owners())", replace: "members.size() >= record.owners().size()"}
 - {rule: two owners have no votes, file: agents/AssignmentPlanner.java, find: "record.owners().size() >= VotingConfig.MIN_VOTERS", replace: "true"}
-- {rule: a group that is to run on without quorum has no votes, file: agents/AssignmentPlanner.java, find: "&& quorum.onLoss() == QuorumPolicy.OnLoss.SUSPEND", replace: ""}
+- {rule: a group that may run without quorum has no votes, file: agents/AssignmentPlanner.java, find: "&& quorum.onLoss() == QuorumPolicy.OnLoss.SUSPEND", replace: ""}
 - {rule: a group that may run with half of its nodes has no votes, file: agents/AssignmentPlanner.java, find: "&& !halfSuffices &&", replace: "&&"}
-- {rule: what stops runs by votes until it has stopped, file: agents/AssignmentPlanner.java, find: "|| !admittedPods(record, claim).isEmpty()", replace: ""}
-- {rule: who votes is told though it is an owner no more, file: agents/AssignmentPlanner.java, find: "flatMap(cfg -> cfg.voters().stream()).map(Member::node).forEach(nodes::add);", replace: "toList();"}
-- {rule: who voted first votes until others do, file: agents/AssignmentPlanner.java, find: "Stream.concat(Stream.of(cfg), record.mandate().flatMap(VotingRecord::config).stream())", replace: "Stream.of(cfg)"}
-- {rule: votes that did not arrive are not tried again at once, file: agents/AgentRegistry.java, find: "&& connectivity.isBackoffOver(uid)", replace: ""}
-- {rule: votes that were withdrawn are tried again only where nodes reach each other, file: agents/AgentRegistry.java, find: "active.filter(SyncRequest.GroupState::reachesMajority).isPresent()", replace: "true"}
-- {rule: a group that is to run without votes gets an epoch without, file: agents/AgentRegistry.java, find: "!AssignmentPlanner.usesVotes(g.declared(), record)", replace: "false"}
-- {rule: others vote only under a new epoch, file: core/rules/NewVoters.java, find: "s.state().surroundings().testimony().votersOutdated() &&", replace: ""}
+- {rule: a released claim keeps its config until its pods have stopped, file: agents/AssignmentPlanner.java, find: "|| !admittedPods(record, claim).isEmpty()", replace: ""}
+- {rule: a voter that is no longer an owner keeps its assignment, file: agents/AssignmentPlanner.java, find: "flatMap(cfg -> cfg.voters().stream()).map(Member::node).forEach(nodes::add);", replace: "toList();"}
+- {rule: a former voter keeps its assignment until the new config is recorded, file: agents/AssignmentPlanner.java, find: "Stream.concat(Stream.of(cfg), record.mandate().flatMap(VotingRecord::config).stream())", replace: "Stream.of(cfg)"}
+- {rule: withdrawn votes are retried only after a backoff, file: agents/AgentRegistry.java, find: "&& connectivity.isBackoffOver(uid)", replace: ""}
+- {rule: withdrawn votes are retried only if the peers are reachable, file: agents/AgentRegistry.java, find: "active.filter(SyncRequest.GroupState::reachesMajority).isPresent()", replace: "true"}
+- {rule: a group whose spec no longer allows votes gets a new epoch, file: agents/AgentRegistry.java, find: "!AssignmentPlanner.usesVotes(g.declared(), record)", replace: "false"}
+- {rule: a new epoch for the voters begins only if they are outdated, file: core/rules/NewVoters.java, find: "s.state().surroundings().testimony().votersOutdated() &&", replace: ""}
 - {rule: no new epoch begins while its pod stops, file: core/rules/NewVoters.java, find: "&& ClaimReview.underWay(s).isEmpty()", replace: ""}
-- {rule: a node keeps what it has promised until there is a later epoch, file: agents/AgentSyncHandler.java, find: "orElse(0) > g.epoch()", replace: "orElse(0) >= g.epoch()"}
-- {rule: what an operator has not looked at yet is not gone, file: agents/AgentSyncHandler.java, find: "leader.isDeleted(g.name(), g.uid())", replace: "true"}
-- {rule: a second machine does not speak for a node, file: agents/AgentSyncHandler.java, find: "if (rejection.isEmpty()) {", replace: "if (true) {"}
-- {rule: the token of somebody else is that of no agent, file: agents/AgentTokens.java, find: ".filter(u -> agentUser.equals(u.getUsername()))", replace: ""}
-- {rule: a token for somebody else says nothing here, file: agents/AgentTokens.java, find: ".filter(_ -> status.getAudiences().contains(AUDIENCE))", replace: ""}
-- {rule: a new operator learns by whose votes a group runs, file: agents/AgentRegistry.java, find: ".or(() -> reportedConfig(uid, record)).or(group::config)", replace: ".or(group::config)"}
-- {rule: who has lost his disk has sealed nothing, file: agents/AgentRegistry.java, find: "filter(state -> state.agent().member().equals(voter))", replace: "filter(_ -> true)"}
-- {rule: only who has sealed the epoch itself counts, file: agents/AgentRegistry.java, find: "g -> g.sealedEpoch() >= cfg.epoch()", replace: "g -> g.sealedEpoch() > 0"}
-- {rule: who was not heard for long is not free, file: agents/AgentRegistry.java, find: "cfg.isSealQuorum(Lists.filter(cfg.voters(), connectivity::syncedRecently)", replace: "cfg.isSealQuorum(cfg.voters()"}
-- {rule: no new epoch is due while most that are to vote are silent, file: agents/AgentRegistry.java, find: "next.filter(cfg -> cfg.isMajority(Lists.filter(cfg.voters(), connectivity::syncedRecently)))", replace: "next"}
-- {rule: no new epoch is due while the active node is silent, file: agents/AgentRegistry.java, find: "|| record.claim().map(Claim::node).filter(this::syncedRecently).isEmpty()", replace: ""}
-- {rule: what voters said before a node had its votes does not make it apart, file: agents/AgentRegistry.java, find: "&& connectivity.syncedAfter(v, agentState.agent().member())", replace: ""}
+- {rule: a node keeps its vote until there is a higher epoch, file: agents/AgentSyncHandler.java, find: "orElse(0) > g.epoch()", replace: "orElse(0) >= g.epoch()"}
+- {rule: a group that is not yet reconciled does not count as deleted, file: agents/AgentSyncHandler.java, find: "leader.isDeleted(g.name(), g.uid())", replace: "true"}
+- {rule: a second machine with the same name does not represent the node, file: agents/AgentSyncHandler.java, find: "if (rejection.isEmpty()) {", replace: "if (true) {"}
+- {rule: the token of another user is rejected, file: agents/AgentTokens.java, find: ".filter(u -> agentUser.equals(u.getUsername()))", replace: ""}
+- {rule: a token for another audience is rejected, file: agents/AgentTokens.java, find: ".filter(_ -> status.getAudiences().contains(AUDIENCE))", replace: ""}
+- {rule: a new operator learns the voting config from the active node, file: agents/AgentRegistry.java, find: ".or(() -> reportedConfig(uid, record)).or(group::config)", replace: ".or(group::config)"}
+- {rule: the seal of a node that has lost its disk does not count, file: agents/AgentRegistry.java, find: "filter(state -> state.agent().member().equals(voter))", replace: "filter(_ -> true)"}
+- {rule: the seal of a lower epoch does not count, file: agents/AgentRegistry.java, find: "g -> g.sealedEpoch() >= cfg.epoch()", replace: "g -> g.sealedEpoch() > 0"}
+- {rule: a free vote does not count after the sync timeout, file: agents/AgentRegistry.java, find: "cfg.isSealQuorum(Lists.filter(cfg.voters(), connectivity::syncedRecently)", replace: "cfg.isSealQuorum(cfg.voters()"}
+- {rule: no new epoch is due while most new voters do not sync, file: agents/AgentRegistry.java, find: "next.filter(cfg -> cfg.isMajority(Lists.filter(cfg.voters(), connectivity::syncedRecently)))", replace: "next"}
+- {rule: no new epoch is due while the active node does not sync, file: agents/AgentRegistry.java, find: "|| record.claim().map(Claim::node).filter(this::syncedRecently).isEmpty()", replace: ""}
+- {rule: free votes from before the lease do not isolate the active node, file: agents/AgentRegistry.java, find: "&& connectivity.syncedAfter(v, agentState.agent().member())", replace: ""}
 - {rule: a kubelet that was never heard has its time, file: core/owners/Situation.java, find: "n.standing(state.grace()).unseen() ||", replace: ""}
-- {rule: a higher epoch shortens no vote, file: core/voting/Voter.java, find: "Collections.max(List.of(now.plus(lock), earlierLockEnd))", replace: "now.plus(lock)"}
-- {rule: who said too early that its vote is free is asked again, file: agents/AgentRegistry.java, find: "&& !connectivity.syncedAfter(v, state.agent().member())", replace: "&& false"}
-- {rule: nobody is asked again while the active node has no votes, file: agents/AgentRegistry.java, find: ".filter(state -> reports(uid, state.agent().member(), SyncRequest.GroupState::leaseHeld))", replace: ""}
-- {rule: who says that he has lost his votes is there, file: agents/AgentRegistry.java, find: ".filter(SyncRequest.GroupState::leaseHeld)", replace: ""}
-- {rule: what was promised for good is over only where nothing runs, file: core/voting/Voter.java, find: "vote.holder().filter(h -> h.node().equals(settledEpochs.get(vote.epoch()))).isPresent();", replace: "true;"}
-- {rule: a vote that can be asked for again is kept until it runs out, file: core/voting/Voter.java, find: "var holderStopped = vote.isPermanent() &&", replace: "var holderStopped ="}
-- {rule: whom a vote for good is passed on to lives by it as long as by any other, file: core/voting/Voter.java, find: "holderStopped ? now : Collections", replace: "Collections"}
-- {rule: voters hear of the end of an epoch only once nothing runs there, file: agents/AssignmentPlanner.java, find: ".filter(d -> record.unsettled(i -> i.node().equals(d.to())).isEmpty())", replace: ""}
-- {rule: a lost node whose agent this operator never heard votes as it did before, file: agents/AssignmentPlanner.java, find: "record.mandate().flatMap(VotingRecord::config).stream(), previous.stream()", replace: "record.mandate().flatMap(VotingRecord::config).stream(), Stream.<VotingConfig>empty()"}
-- {rule: an epoch that is over is followed by another, file: wire/Assignment.java, find: "released ? epoch + 1 : epoch", replace: "epoch"}
-- {rule: a node whose votes were withdrawn gets no others, file: agents/AssignmentPlanner.java, find: "runningClaim.filter(_ -> !withdrawn)", replace: "runningClaim"}
+- {rule: a higher epoch does not shorten the lock, file: core/voting/Voter.java, find: "Collections.max(List.of(now.plus(lock), earlierLockEnd))", replace: "now.plus(lock)"}
+- {rule: a voter with a stale free vote syncs again, file: agents/AgentRegistry.java, find: "&& !connectivity.syncedAfter(v, state.agent().member())", replace: "&& false"}
+- {rule: no free vote is stale while the active node has no lease, file: agents/AgentRegistry.java, find: ".filter(state -> reports(uid, state.agent().member(), SyncRequest.GroupState::leaseHeld))", replace: ""}
+- {rule: a node that reports the loss of its lease is not isolated, file: agents/AgentRegistry.java, find: ".filter(SyncRequest.GroupState::leaseHeld)", replace: ""}
+- {rule: a permanent vote ends only when its epoch is settled, file: core/voting/Voter.java, find: "vote.holder().filter(h -> h.node().equals(settledEpochs.get(vote.epoch()))).isPresent();", replace: "true;"}
+- {rule: an expiring vote stays locked even if its epoch is settled, file: core/voting/Voter.java, find: "var holderStopped = vote.isPermanent() &&", replace: "var holderStopped ="}
+- {rule: the next holder does not inherit the lock of a settled permanent vote, file: core/voting/Voter.java, find: "holderStopped ? now : Collections", replace: "Collections"}
+- {rule: an epoch is settled only when no instance may run on its node, file: agents/AssignmentPlanner.java, find: ".filter(d -> record.unsettled(i -> i.node().equals(d.to())).isEmpty())", replace: ""}
+- {rule: an owner that has not synced keeps its identity from the previous config, file: agents/AssignmentPlanner.java, find: "record.mandate().flatMap(VotingRecord::config).stream(), previous.stream()", replace: "record.mandate().flatMap(VotingRecord::config).stream(), Stream.<VotingConfig>empty()"}
+- {rule: the assignment of a released epoch forces a new one, file: wire/Assignment.java, find: "released ? epoch + 1 : epoch", replace: "epoch"}
+- {rule: a group with withdrawn votes gets no config, file: agents/AssignmentPlanner.java, find: "runningClaim.filter(_ -> !withdrawn)", replace: "runningClaim"}
 
 # What is proven by votes that are withheld
 - {rule: only what its node halts has stopped without votes, file: core/owners/Situation.java, find: "m -> m.guards(instance)", replace: "_ -> true"}
-- {rule: votes of another epoch halt nothing, file: core/record/VotingRecord.java, find: "epoch == instance.epoch() &&", replace: ""}
+- {rule: a voting record of another epoch guards nothing, file: core/record/VotingRecord.java, find: "epoch == instance.epoch() &&", replace: ""}
 - {rule: only the licence that the record tells of proves anything, file: core/owners/Situation.java, find: "record.mandate().flatMap(VotingRecord::config).equals(licence) &&", replace: ""}
 - {rule: late writes to a volume that others write have to be accepted, file: core/owners/Situation.java, find: "&& !state.surroundings().shared().contains(instance.podUid())", replace: ""}
 - {rule: who asks for a fence gets no proof by votes, file: core/owners/Situation.java, find: "!declared().fencing().named()", replace: "declared().accepts(Evidence.Kind.NodeFenced)"}
 - {rule: what may go on is not deleted for a kubelet that fell silent with its votes, file: core/owners/Situation.java, find: "state.downAfter().plus(AGENT_FOLLOWS)", replace: "Duration.ZERO"}
 - {rule: the agent of a node that is back has its time, file: core/owners/Situation.java, find: "r.since().plus(AGENT_FOLLOWS)", replace: "r.since()"}
 - {rule: a running pod is not proven stopped by votes before it is deleted, file: core/proof/Settlement.java, find: "if (!pod.map(ObservedPod::deleted).orElse(true)) {", replace: "if (false) {"}
-- {rule: nothing is sealed of what is not deleted yet, file: core/proof/Sealing.java, find: "&& s.pod(instance).map(ObservedPod::deleted).orElse(true)", replace: ""}
-- {rule: once votes do not count they never do again under that epoch, file: core/rules/VotingRecordUpdates.java, find: "|| before.filter(VotingRecord::isWithdrawn).isPresent()", replace: ""}
-- {rule: what is not halted any more is written down, file: core/rules/VotingRecordUpdates.java, find: "testimony.withdrawal().isPresent() || before.filter(m -> m.pods().stream().anyMatch(testimony.unguardedPods()::contains)).isPresent()", replace: "testimony.withdrawal().isPresent()"}
+- {rule: an epoch is sealed only after its pod is deleted, file: core/proof/Sealing.java, find: "&& s.pod(instance).map(ObservedPod::deleted).orElse(true)", replace: ""}
+- {rule: withdrawn votes do not resume within the epoch, file: core/rules/VotingRecordUpdates.java, find: "|| before.filter(VotingRecord::isWithdrawn).isPresent()", replace: ""}
+- {rule: a pod that is no longer guarded withdraws the votes, file: core/rules/VotingRecordUpdates.java, find: "testimony.withdrawal().isPresent() || before.filter(m -> m.pods().stream().anyMatch(testimony.unguardedPods()::contains)).isPresent()", replace: "testimony.withdrawal().isPresent()"}
 - {rule: a node that others have lost and its Lease has not is not fenced, file: core/proof/Fencing.java, find: "s.silent(instance.node()) &&", replace: "s.lost(instance.node()) &&"}
 - {rule: who waits long before it leaves a node does so, file: core/state/GroupState.java, find: "&& !declared.failover().patient()", replace: ""}
 - {rule: an epoch that was sealed is used up, file: core/rules/ClaimReview.java, find: "if (sealed(record, claim)) {", replace: "if (false) {"}
 - {rule: a kubelet that answers has its time to stop what nobody may have halted, file: core/proof/Settlement.java, find: "!s.outlives(instance.node()) ||", replace: "true ||"}
-- {rule: what others have sealed never runs again, file: wire/Assignment.java, find: "|| epochToSeal >= previous.epoch()", replace: ""}
-- {rule: what a node is told late counts no more, file: wire/Assignment.java, find: "|| epoch < previous.epoch()", replace: ""}
-- {rule: what ran without votes runs on until there are some, file: wire/Assignment.java, find: "offered.filter(p -> p.expiresAt().isPositive())", replace: "offered"}
-- {rule: what may have been replaced gets no permit for ever, file: wire/Assignment.java, find: ".filter(p -> admitted || p.hasExpiry())", replace: ""}
-- {rule: what ran for good under an earlier epoch runs for a while at most, file: wire/Assignment.java, find: ".filter(_ -> previous.isPermanent())", replace: ".filter(_ -> false)"}
-- {rule: what was promised for good was for that epoch, file: core/voting/VotingParticipant.java, find: "sameEpoch ? permanentVoters : Set.of()", replace: "permanentVoters"}
-- {rule: votes for another epoch permit nothing, file: wire/Assignment.java, find: "holder.filter(h -> h.config().epoch() == epoch)", replace: "holder"}
-- {rule: a lost letter is no reason to do without votes, file: agents/PeerConnectivity.java, find: "majoritySyncedAt.filter(t -> now.minus(t).compareTo(VOTE_ROUND) >= 0).isPresent()", replace: "majoritySyncedAt.isPresent()"}
-- {rule: a few disturbances in weeks do not add up, file: agents/PeerConnectivity.java, find: "now.minus(before.since()).compareTo(doubled) >= 0", replace: "false"}
-- {rule: only who is heard after the loss shows that the nodes are there, file: agents/PeerConnectivity.java, find: ".filter(v -> lastSync.getOrDefault(v, Duration.ZERO).compareTo(since) >= 0)", replace: ""}
+- {rule: the permit of an unlisted pod is revoked when its epoch is sealed, file: wire/Assignment.java, find: "|| epochToSeal >= previous.epoch()", replace: ""}
+- {rule: a stale assignment does not change a permit, file: wire/Assignment.java, find: "|| epoch < previous.epoch()", replace: ""}
+- {rule: a pod that ran without votes keeps running until the first lease, file: wire/Assignment.java, find: "offered.filter(p -> p.expiresAt().isPositive())", replace: "offered"}
+- {rule: an unlisted pod gets no unlimited permit, file: wire/Assignment.java, find: ".filter(p -> admitted || p.hasExpiry())", replace: ""}
+- {rule: a permanent permit of an earlier epoch gets an expiry, file: wire/Assignment.java, find: ".filter(_ -> previous.isPermanent())", replace: ".filter(_ -> false)"}
+- {rule: permanent votes do not carry over to a new epoch, file: core/voting/VotingParticipant.java, find: "sameEpoch ? permanentVoters : Set.of()", replace: "permanentVoters"}
+- {rule: a lease of another epoch yields no permit, file: wire/Assignment.java, find: "holder.filter(h -> h.config().epoch() == epoch)", replace: "holder"}
+- {rule: one lost packet does not withdraw the votes, file: agents/PeerConnectivity.java, find: "majoritySyncedAt.filter(t -> now.minus(t).compareTo(VOTE_ROUND) >= 0).isPresent()", replace: "majoritySyncedAt.isPresent()"}
+- {rule: the backoff is reset after a long healthy period, file: agents/PeerConnectivity.java, find: "now.minus(before.since()).compareTo(doubled) >= 0", replace: "false"}
+- {rule: only syncs after the partition began show that the voters are up, file: agents/PeerConnectivity.java, find: ".filter(v -> lastSync.getOrDefault(v, Duration.ZERO).compareTo(since) >= 0)", replace: ""}

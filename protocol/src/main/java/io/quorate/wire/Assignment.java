@@ -27,11 +27,13 @@ import java.util.Set;
  * @param pods the UIDs of the pods that the operator has admitted to this node under this epoch
  */
 public record Assignment(String groupUid, String name, String key, Map<Member, InetSocketAddress> peers, long epoch,
-        Optional<VotingConfig> config, boolean withdrawn, long epochToSeal, Map<Long, String> settledEpochs, Set<String> pods) {
+        Optional<VotingConfig> config, boolean withdrawn, long epochToSeal, Map<Long, String> settledEpochs,
+        Set<String> pods) {
 
     public Assignment {
         if (key.isEmpty()) {
-            throw new IllegalArgumentException("The assignment of group " + groupUid + " is rejected because its HMAC key is empty");
+            throw new IllegalArgumentException(
+                    "The assignment of group " + groupUid + " is rejected because its HMAC key is empty");
         }
         peers = Map.copyOf(peers);
         settledEpochs = Map.copyOf(settledEpochs);
@@ -49,7 +51,8 @@ public record Assignment(String groupUid, String name, String key, Map<Member, I
         var allPeers = new HashMap<>(peers);
         allPeers.putAll(next.peers);
         var isWithdrawn = withdrawn || next.withdrawn;
-        return new Assignment(next.groupUid, next.name, next.key, allPeers, next.epoch, next.config.filter(_ -> !isWithdrawn),
+        return new Assignment(next.groupUid, next.name, next.key, allPeers, next.epoch,
+                next.config.filter(_ -> !isWithdrawn),
                 isWithdrawn,
                 next.epochToSeal, next.settledEpochs, next.pods);
     }
@@ -75,7 +78,8 @@ public record Assignment(String groupUid, String name, String key, Map<Member, I
      * @param votedEpoch the epoch of this node's latest vote
      */
     public long latestEpoch(Optional<LeaseHolder> holder, long votedEpoch) {
-        var released = config.isPresent() && holder.filter(h -> h.released() && h.config().epoch() == epoch).isPresent();
+        var released = config.isPresent()
+                && holder.filter(h -> h.released() && h.config().epoch() == epoch).isPresent();
         return Math.max(released ? epoch + 1 : epoch, votedEpoch);
     }
 
@@ -120,6 +124,7 @@ public record Assignment(String groupUid, String name, String key, Map<Member, I
                 .filter(p -> p.hasExpiry() || !previous.hasExpiry() || p.epoch() > previous.epoch() || withdrawn
                         || config.isPresent())
                 // A permanent lease of an earlier epoch ends after a grace period.
-                .or(() -> Optional.of(previous.withExpiry(uptime.plus(LeaseTiming.PERMANENT_LEASE_GRACE))).filter(_ -> previous.isPermanent()));
+                .or(() -> Optional.of(previous.withExpiry(uptime.plus(LeaseTiming.PERMANENT_LEASE_GRACE)))
+                        .filter(_ -> previous.isPermanent()));
     }
 }

@@ -30,7 +30,8 @@ import java.util.stream.Collectors;
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record AssignmentJson(int schema, String group, String name, String key, List<Owner> owners, long epoch,
-        @JsonProperty("licence") VotingConfigJson config, boolean withdrawn, long sealed, Map<Long, String> settled, Set<String> pods) {
+        @JsonProperty("licence") VotingConfigJson config, boolean withdrawn, long sealed, Map<Long, String> settled,
+        Set<String> pods) {
 
     private static final int SCHEMA = 1;
 
@@ -48,11 +49,14 @@ public record AssignmentJson(int schema, String group, String name, String key, 
     }
 
     static AssignmentJson of(Assignment assignment) {
-        return new AssignmentJson(SCHEMA, assignment.groupUid(), assignment.name(), assignment.key(), assignment.peers().entrySet().stream()
+        return new AssignmentJson(SCHEMA, assignment.groupUid(), assignment.name(), assignment.key(), assignment.peers()
+                .entrySet().stream()
                 .map(o -> new Owner(o.getKey().node(), o.getKey().number(), o.getValue().getAddress().getHostAddress(),
                         o.getValue().getPort()))
-                .sorted(Comparator.comparing(Owner::node).thenComparingLong(Owner::number)).toList(), assignment.epoch(),
-                assignment.config().map(VotingConfigJson::of).orElse(null), assignment.withdrawn(), assignment.epochToSeal(),
+                .sorted(Comparator.comparing(Owner::node).thenComparingLong(Owner::number)).toList(),
+                assignment.epoch(),
+                assignment.config().map(VotingConfigJson::of).orElse(null), assignment.withdrawn(),
+                assignment.epochToSeal(),
                 new TreeMap<>(assignment.settledEpochs()),
                 new TreeSet<>(assignment.pods()));
     }
@@ -70,7 +74,8 @@ public record AssignmentJson(int schema, String group, String name, String key, 
     /** @throws IllegalArgumentException if a required field is missing or the schema is unsupported */
     Assignment toAssignment() {
         if (schema != SCHEMA) {
-            throw new IllegalArgumentException("The assignment is rejected because it has schema " + schema + " and this version of Quorate supports only schema " + SCHEMA);
+            throw new IllegalArgumentException("The assignment is rejected because it has schema " + schema
+                    + " and this version of Quorate supports only schema " + SCHEMA);
         }
         if (group == null || name == null || key == null || owners == null || pods == null
                 || owners.stream().anyMatch(o -> o == null || o.node() == null || o.address() == null)) {

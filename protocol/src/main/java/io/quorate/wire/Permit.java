@@ -42,7 +42,9 @@ public record Permit(String groupUid, long epoch, String bootId, Duration expire
     }
 
     /** Returns an expired copy. The pod's cgroup is frozen, but a later permit can thaw it. */
-    public Permit asExpired() { return new Permit(groupUid, epoch, bootId, Duration.ZERO, false); }
+    public Permit asExpired() {
+        return new Permit(groupUid, epoch, bootId, Duration.ZERO, false);
+    }
 
     Permit withExpiry(Duration end) {
         return new Permit(groupUid, epoch, bootId, end, revoked);
@@ -54,7 +56,9 @@ public record Permit(String groupUid, long epoch, String bootId, Duration expire
     }
 
     /** Returns a copy under which the pod never runs again. */
-    public Permit asRevoked() { return new Permit(groupUid, epoch, bootId, Duration.ZERO, true); }
+    public Permit asRevoked() {
+        return new Permit(groupUid, epoch, bootId, Duration.ZERO, true);
+    }
 
     /**
      * Returns the content of the permit file: one line with group UID, epoch, boot ID, expiry in milliseconds, and

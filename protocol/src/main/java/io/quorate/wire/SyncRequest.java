@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
  *     report errors
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record SyncRequest(long number, String address, int port, @JsonProperty("known") String knownVersion, List<GroupState> groups,
+public record SyncRequest(long number, String address, int port, @JsonProperty("known") String knownVersion,
+        List<GroupState> groups,
         @JsonProperty("trouble") String error) {
 
     /**
@@ -44,15 +45,21 @@ public record SyncRequest(long number, String address, int port, @JsonProperty("
      *     the agent's version does not report it
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    public record GroupState(String uid, String name, long epoch, @JsonProperty("licence") VotingConfigJson configJson, @JsonProperty("held") boolean leaseHeld, @JsonProperty("guards") Set<String> guardedPods,
-            @JsonProperty("loose") Set<String> unguardedPods, @JsonProperty("vote") String votedFor, @JsonProperty("sealed") long sealedEpoch, @JsonProperty("reaches") Boolean majorityReachable) {
+    public record GroupState(String uid, String name, long epoch, @JsonProperty("licence") VotingConfigJson configJson,
+            @JsonProperty("held") boolean leaseHeld, @JsonProperty("guards") Set<String> guardedPods,
+            @JsonProperty("loose") Set<String> unguardedPods, @JsonProperty("vote") String votedFor,
+            @JsonProperty("sealed") long sealedEpoch, @JsonProperty("reaches") Boolean majorityReachable) {
 
         /** Returns whether no node relies on this node's vote. */
-        public boolean hasFreeVote() { return votedFor.isEmpty(); }
+        public boolean hasFreeVote() {
+            return votedFor.isEmpty();
+        }
 
         public boolean reachesMajority() { return Boolean.TRUE.equals(majorityReachable); }
 
-        public Optional<VotingConfig> config() { return Optional.ofNullable(configJson).map(VotingConfigJson::toConfig); }
+        public Optional<VotingConfig> config() {
+            return Optional.ofNullable(configJson).map(VotingConfigJson::toConfig);
+        }
     }
 
     /** @throws IllegalArgumentException if the text is malformed or a required field is missing */
@@ -60,9 +67,11 @@ public record SyncRequest(long number, String address, int port, @JsonProperty("
         try {
             var request = Json.read(text, new TypeReference<SyncRequest>() {
             });
-            if (request.knownVersion() == null || request.address() == null || request.groups() == null || request.groups()
-                    .stream().anyMatch(g -> g == null || g.uid() == null || g.name() == null || g.guardedPods() == null
-                            || g.unguardedPods() == null || g.votedFor() == null)) {
+            if (request.knownVersion() == null || request.address() == null || request.groups() == null
+                    || request.groups()
+                            .stream()
+                            .anyMatch(g -> g == null || g.uid() == null || g.name() == null || g.guardedPods() == null
+                                    || g.unguardedPods() == null || g.votedFor() == null)) {
                 throw new IllegalArgumentException("A required field is missing");
             }
             return request;

@@ -23,13 +23,15 @@ import java.util.List;
  * @param deletedGroups the UIDs of groups that no longer exist. The agent deletes its state for them, too
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record SyncResponse(String version, String address, List<AssignmentJson> groups, @JsonProperty("over") List<String> unassignedGroups,
+public record SyncResponse(String version, String address, List<AssignmentJson> groups,
+        @JsonProperty("over") List<String> unassignedGroups,
         @JsonProperty("gone") List<String> deletedGroups) {
 
     public static SyncResponse of(InetSocketAddress replica, String version, Collection<Assignment> assignments,
             List<String> unassignedGroups,
             List<String> deletedGroups) {
-        return new SyncResponse(version, hostAndPort(replica), assignments.stream().map(AssignmentJson::of).toList(), unassignedGroups, deletedGroups);
+        return new SyncResponse(version, hostAndPort(replica), assignments.stream().map(AssignmentJson::of).toList(),
+                unassignedGroups, deletedGroups);
     }
 
     private static String hostAndPort(InetSocketAddress replica) {

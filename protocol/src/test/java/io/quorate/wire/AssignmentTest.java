@@ -21,7 +21,9 @@ class AssignmentTest {
     private static final Permit LEASED = permit(7, SOON);
     private static final Duration NOW = Duration.ofSeconds(40);
 
-    private static Permit permit(long epoch, Duration expiresAt) { return new Permit("uid", epoch, BOOT, expiresAt, false); }
+    private static Permit permit(long epoch, Duration expiresAt) {
+        return new Permit("uid", epoch, BOOT, expiresAt, false);
+    }
 
     private static VotingConfig config(long epoch) {
         return new VotingConfig(epoch, List.of(new Member("w1", 1), new Member("w2", 2), new Member("w3", 3)),
@@ -29,7 +31,8 @@ class AssignmentTest {
     }
 
     private static Assignment assignment(boolean usesVotes, long epochToSeal, String... pods) {
-        return new Assignment("uid", "shop/orders-db", "key", Map.of(), 7, Optional.of(config(7)).filter(_ -> usesVotes),
+        return new Assignment("uid", "shop/orders-db", "key", Map.of(), 7,
+                Optional.of(config(7)).filter(_ -> usesVotes),
                 false, epochToSeal, Map.of(), Set.of(pods));
     }
 
@@ -53,14 +56,16 @@ class AssignmentTest {
     @Test
     void pod_keeps_its_permit_without_newer_information() {
         assertThat(assignment(true, 0, "db-0").nextPermit("db-0", LEASED, Optional.empty(), NOW)).isEmpty();
-        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", permit(8, SOON), Optional.of(LEASED), NOW)).as("a stale assignment")
+        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", permit(8, SOON), Optional.of(LEASED), NOW))
+                .as("a stale assignment")
                 .isEmpty();
     }
 
     /** A group that ran without votes must not be interrupted while it waits for its first lease. */
     @Test
     void pod_that_ran_without_votes_keeps_running_until_the_first_lease() {
-        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", permit(6, Permit.UNLIMITED), Optional.of(permit(7, Duration.ZERO)),
+        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", permit(6, Permit.UNLIMITED),
+                Optional.of(permit(7, Duration.ZERO)),
                 NOW))
                 .isEmpty();
     }
@@ -69,9 +74,11 @@ class AssignmentTest {
     void permit_is_revoked_when_the_pod_is_superseded_or_its_epoch_is_sealed() {
         assertThat(assignment(true, 0, "db-1").nextPermit("db-0", permit(6, SOON), Optional.of(LEASED), NOW))
                 .hasValueSatisfying(p -> assertThat(p.revoked()).isTrue());
-        assertThat(assignment(false, 7).nextPermit("db-0", LEASED, Optional.empty(), NOW)).as("the epoch is being sealed")
+        assertThat(assignment(false, 7).nextPermit("db-0", LEASED, Optional.empty(), NOW))
+                .as("the epoch is being sealed")
                 .hasValueSatisfying(p -> assertThat(p.revoked()).isTrue());
-        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", LEASED.asRevoked(), Optional.of(LEASED), NOW)).isEmpty();
+        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", LEASED.asRevoked(), Optional.of(LEASED), NOW))
+                .isEmpty();
     }
 
     /** Once the node requests votes for the new epoch, the voters keep their permanent lock only for a limited time. */
@@ -83,9 +90,11 @@ class AssignmentTest {
         var next = assignment(true, 0, "db-0").nextPermit("db-0", permanent, noLease, NOW);
 
         assertThat(next).contains(permit(6, NOW.plusSeconds(29)));
-        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", next.get(), noLease, NOW.plusSeconds(1))).as("the grace period is not extended")
+        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", next.get(), noLease, NOW.plusSeconds(1)))
+                .as("the grace period is not extended")
                 .isEmpty();
-        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", permanent, Optional.of(LEASED), NOW)).contains(LEASED);
+        assertThat(assignment(true, 0, "db-0").nextPermit("db-0", permanent, Optional.of(LEASED), NOW))
+                .contains(LEASED);
         assertThat(assignment(true, 0, "db-0").nextPermit("db-0", permit(7, Permit.PERMANENT), noLease, NOW)).isEmpty();
     }
 
@@ -105,6 +114,7 @@ class AssignmentTest {
         assertThat(assignment(true, 0, "db-0").permit(BOOT, Optional.of(LeaseHolder.of(config(6))), false)).isEmpty();
         assertThat(assignment(true, 0, "db-0").permit(BOOT, Optional.of(LeaseHolder.of(config(7))), false))
                 .contains(permit(7, Duration.ZERO));
-        assertThat(assignment(false, 0).permit(BOOT, Optional.empty(), false)).as("the group is assigned to another node").isEmpty();
+        assertThat(assignment(false, 0).permit(BOOT, Optional.empty(), false))
+                .as("the group is assigned to another node").isEmpty();
     }
 }

@@ -33,7 +33,8 @@ import java.util.stream.Collectors;
  */
 public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded, Set<String> unguardedPods,
         Optional<Withdrawal> withdrawal,
-        boolean votersOutdated, Set<String> isolatedNodes, Map<String, String> unavailableAgents, boolean allAgentsAvailable, boolean podHasAgentVolume,
+        boolean votersOutdated, Set<String> isolatedNodes, Map<String, String> unavailableAgents,
+        boolean allAgentsAvailable, boolean podHasAgentVolume,
         Optional<VotingConfig> sealableConfig,
         Duration votesFreeFor, boolean sealRequested, Optional<VotingConfig> sealedConfig) {
 
@@ -51,7 +52,8 @@ public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded,
             Map.of(), false, false, Optional.empty(), Duration.ZERO, false, Optional.empty());
 
     public AgentObservations withAgentVolume(boolean hasAgentVolume) {
-        return new AgentObservations(newerEpoch, guarded, unguardedPods, withdrawal, votersOutdated, isolatedNodes, unavailableAgents, allAgentsAvailable, hasAgentVolume, sealableConfig,
+        return new AgentObservations(newerEpoch, guarded, unguardedPods, withdrawal, votersOutdated, isolatedNodes,
+                unavailableAgents, allAgentsAvailable, hasAgentVolume, sealableConfig,
                 votesFreeFor,
                 sealRequested, sealedConfig);
     }
@@ -63,7 +65,8 @@ public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded,
     public AgentObservations reconcileTriggers(boolean running) {
         var relevant = unavailableAgents.entrySet().stream().filter(a -> !running || !a.getValue().isEmpty())
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        return new AgentObservations(newerEpoch, guarded, unguardedPods, withdrawal, votersOutdated, isolatedNodes, relevant,
+        return new AgentObservations(newerEpoch, guarded, unguardedPods, withdrawal, votersOutdated, isolatedNodes,
+                relevant,
                 !running && allAgentsAvailable, podHasAgentVolume,
                 sealableConfig, Duration.ZERO, sealRequested, sealedConfig);
     }

@@ -18,7 +18,8 @@ import java.util.function.BinaryOperator;
  * @param grants for each voter, the send time of the latest request that it granted
  * @param lastResponses the latest response of each voter, whether or not it granted the vote
  */
-public record LeaseHolder(VotingConfig config, boolean released, Map<Long, Duration> pendingRequests, Map<Member, Duration> grants,
+public record LeaseHolder(VotingConfig config, boolean released, Map<Long, Duration> pendingRequests,
+        Map<Member, Duration> grants,
         Map<Member, LastResponse> lastResponses) {
 
     /**
@@ -91,8 +92,9 @@ public record LeaseHolder(VotingConfig config, boolean released, Map<Long, Durat
     public VoteRequest nextRequest(Member self, Duration now) {
         var recent = recentResponses(now);
         var highestEpoch = recent.values().stream().mapToLong(LastResponse::highestEpoch).max().orElse(0);
-        return new VoteRequest(self, config.epoch(), config.timing().lock(), !released && config.isMajority(recent.keySet())
-                && (highestEpoch <= config.epoch() || now.compareTo(expiresAt()) < 0));
+        return new VoteRequest(self, config.epoch(), config.timing().lock(),
+                !released && config.isMajority(recent.keySet())
+                        && (highestEpoch <= config.epoch() || now.compareTo(expiresAt()) < 0));
     }
 
     private Map<Member, LastResponse> recentResponses(Duration now) {
@@ -118,7 +120,8 @@ public record LeaseHolder(VotingConfig config, boolean released, Map<Long, Durat
                 ? this
                 : new LeaseHolder(config, released, pendingRequests,
                         granted ? putLatest(grants, voter, requestedAt, Comparator.naturalOrder()) : grants,
-                        putLatest(lastResponses, voter, new LastResponse(requestedAt, highestEpoch), Comparator.comparing(LastResponse::requestedAt)));
+                        putLatest(lastResponses, voter, new LastResponse(requestedAt, highestEpoch),
+                                Comparator.comparing(LastResponse::requestedAt)));
     }
 
     /** Returns the time until which the votes of a majority count, or zero if no majority has voted. */

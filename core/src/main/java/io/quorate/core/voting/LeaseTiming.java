@@ -25,7 +25,8 @@ public record LeaseTiming(Duration hold, Duration lock) {
 
     public LeaseTiming {
         if (lock.compareTo(hold) < 0) {
-            throw new IllegalArgumentException("The lease timing is rejected because its lock time " + lock + " is shorter than its hold time " + hold);
+            throw new IllegalArgumentException("The lease timing is rejected because its lock time " + lock
+                    + " is shorter than its hold time " + hold);
         }
     }
 
@@ -37,7 +38,9 @@ public record LeaseTiming(Duration hold, Duration lock) {
      */
     public static LeaseTiming of(Duration hold) {
         if (hold.compareTo(MIN_HOLD) < 0 || hold.compareTo(MAX_HOLD) > 0) {
-            throw new IllegalArgumentException("agent.hold is " + hold.toMillis() + "ms, which is out of range. Set it to a value from " + MIN_HOLD.toSeconds() + "s to " + MAX_HOLD.toSeconds() + "s");
+            throw new IllegalArgumentException(
+                    "agent.hold is " + hold.toMillis() + "ms, which is out of range. Set it to a value from "
+                            + MIN_HOLD.toSeconds() + "s to " + MAX_HOLD.toSeconds() + "s");
         }
         return new LeaseTiming(hold, hold.plus(MARGIN));
     }

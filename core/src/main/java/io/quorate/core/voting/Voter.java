@@ -62,12 +62,15 @@ public record Voter(PersistedVote vote, Duration lockedUntil, long highestEpoch,
         var lock = renewal && vote.lock().compareTo(request.lock()) > 0 ? vote.lock() : request.lock();
         // The holder relies on its earlier votes until a majority grants the higher epoch, so the earlier lock is kept.
         // A permanent lock is cut to MAX_LOCK.
-        var earlierLockEnd = holderStopped ? now : Collections.min(List.of(lockedUntil, now.plus(LeaseTiming.MAX_LOCK)));
+        var earlierLockEnd = holderStopped
+                ? now
+                : Collections.min(List.of(lockedUntil, now.plus(LeaseTiming.MAX_LOCK)));
         var nextLockedUntil = Collections.max(List.of(now.plus(lock), earlierLockEnd));
         var remaining = renewal ? vote.inheritedLock() : nextLockedUntil.minus(now);
         var inheritedLock = nextLockedUntil.equals(now.plus(lock)) ? Duration.ZERO : remaining;
         return new Response(
-                new Voter(new PersistedVote(epoch, Optional.of(request.requester()), lock, inheritedLock), nextLockedUntil, nextHighest, nextHighestUntil),
+                new Voter(new PersistedVote(epoch, Optional.of(request.requester()), lock, inheritedLock),
+                        nextLockedUntil, nextHighest, nextHighestUntil),
                 true);
     }
 
@@ -81,7 +84,9 @@ public record Voter(PersistedVote vote, Duration lockedUntil, long highestEpoch,
         }
         return new Response(vote.epoch() > epoch
                 ? this
-                : new Voter(new PersistedVote(epoch, Optional.empty(), Duration.ZERO), lockedUntil, highestEpoch, highestEpochUntil), true);
+                : new Voter(new PersistedVote(epoch, Optional.empty(), Duration.ZERO), lockedUntil, highestEpoch,
+                        highestEpochUntil),
+                true);
     }
 
     /**
@@ -89,7 +94,9 @@ public record Voter(PersistedVote vote, Duration lockedUntil, long highestEpoch,
      * epoch.
      */
     public Voter release(Member holder, long epoch) {
-        return vote.isGrantedTo(holder) && vote.epoch() <= epoch ? new Voter(vote, Duration.ZERO, highestEpoch, highestEpochUntil) : this;
+        return vote.isGrantedTo(holder) && vote.epoch() <= epoch
+                ? new Voter(vote, Duration.ZERO, highestEpoch, highestEpochUntil)
+                : this;
     }
 
     /** Returns whether the voter is locked to a holder that has missed three rounds of renewals. */

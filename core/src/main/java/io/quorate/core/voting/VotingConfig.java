@@ -24,7 +24,8 @@ public record VotingConfig(long epoch, List<Member> voters, LeaseTiming timing) 
         // Sorting makes configs with the same voters equal.
         voters = voters.stream().sorted(ORDER).toList();
         if (voters.stream().distinct().count() < Math.max(MIN_VOTERS, voters.size())) {
-            throw new IllegalArgumentException("The voting config is rejected because it needs at least " + MIN_VOTERS + " voters without duplicates, but has " + voters);
+            throw new IllegalArgumentException("The voting config is rejected because it needs at least " + MIN_VOTERS
+                    + " voters without duplicates, but has " + voters);
         }
     }
 

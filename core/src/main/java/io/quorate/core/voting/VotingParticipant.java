@@ -19,7 +19,8 @@ import java.util.Set;
  *     down
  * @param permanentVoters the voters that have granted a permanent vote for the holder's epoch
  */
-public record VotingParticipant(Voter voter, Optional<LeaseHolder> holder, long sealedEpoch, OptionalLong firstPermanentRequest,
+public record VotingParticipant(Voter voter, Optional<LeaseHolder> holder, long sealedEpoch,
+        OptionalLong firstPermanentRequest,
         Set<Member> permanentVoters) {
 
     public VotingParticipant {
@@ -51,7 +52,8 @@ public record VotingParticipant(Voter voter, Optional<LeaseHolder> holder, long 
     public VotingParticipant withConfig(VotingConfig config) {
         var next = holder.map(h -> h.withConfig(config)).orElse(LeaseHolder.of(config));
         var sameEpoch = holder.filter(h -> h.config().epoch() == next.config().epoch()).isPresent();
-        return new VotingParticipant(voter, Optional.of(next), sealedEpoch, firstPermanentRequest, sameEpoch ? permanentVoters : Set.of());
+        return new VotingParticipant(voter, Optional.of(next), sealedEpoch, firstPermanentRequest,
+                sameEpoch ? permanentVoters : Set.of());
     }
 
     /** Releases the lease if its epoch is at most the given one. The group's pods on this node must have terminated. */
@@ -76,7 +78,9 @@ public record VotingParticipant(Voter voter, Optional<LeaseHolder> holder, long 
         // compared by subtraction because they can overflow.
         var next = holder.stream().flatMap(h -> h.pendingRequests().keySet().stream())
                 .reduce(number, (a, b) -> b - a >= 0 ? b + 1 : a);
-        return firstPermanentRequest.isPresent() ? this : new VotingParticipant(voter, holder, sealedEpoch, OptionalLong.of(next), permanentVoters);
+        return firstPermanentRequest.isPresent()
+                ? this
+                : new VotingParticipant(voter, holder, sealedEpoch, OptionalLong.of(next), permanentVoters);
     }
 
     /** Returns whether a majority has granted permanent votes for the current epoch. */
@@ -91,9 +95,11 @@ public record VotingParticipant(Voter voter, Optional<LeaseHolder> holder, long 
 
     /** Returns the request to send in this round, or empty if the node is not a holder or has released its lease. */
     public Optional<VoteRequest> nextRequest(Member self, Duration now) {
-        return holder.filter(h -> !h.released()).map(h -> h.nextRequest(self, now)).map(request -> firstPermanentRequest.isPresent()
-                ? new VoteRequest(request.requester(), request.epoch(), PersistedVote.NO_EXPIRY, request.wantsVote())
-                : request);
+        return holder.filter(h -> !h.released()).map(h -> h.nextRequest(self, now))
+                .map(request -> firstPermanentRequest.isPresent()
+                        ? new VoteRequest(request.requester(), request.epoch(), PersistedVote.NO_EXPIRY,
+                                request.wantsVote())
+                        : request);
     }
 
     /**

@@ -31,7 +31,8 @@ class LeaseHolderTest {
 
     @Test
     void late_response_does_not_replace_a_newer_one() {
-        var holder = fresh.recordRequest(1, at(100)).recordRequest(2, at(103)).recordResponse(2, A, true, 5).recordResponse(2, B, true, 5);
+        var holder = fresh.recordRequest(1, at(100)).recordRequest(2, at(103)).recordResponse(2, A, true, 5)
+                .recordResponse(2, B, true, 5);
 
         assertThat(holder.recordResponse(1, B, true, 5)).isEqualTo(holder);
     }
@@ -48,7 +49,8 @@ class LeaseHolderTest {
 
     @Test
     void refusals_and_votes_of_non_voters_do_not_count() {
-        var holder = granted(fresh, A, 103).recordResponse(103, B, false, 5).recordResponse(103, new Member("n3", 9), true, 5);
+        var holder = granted(fresh, A, 103).recordResponse(103, B, false, 5).recordResponse(103, new Member("n3", 9),
+                true, 5);
 
         assertThat(holder.expiresAt()).isEqualTo(Duration.ZERO);
     }
@@ -67,7 +69,8 @@ class LeaseHolderTest {
     /** The holder skips the pre-vote, because the voters have just responded. */
     @Test
     void reachability_carries_over_to_a_new_epoch() {
-        var holder = LeaseHolder.of(CONFIG).recordRequest(1, at(100)).recordResponse(1, A, true, 5).recordResponse(1, B, true, 5);
+        var holder = LeaseHolder.of(CONFIG).recordRequest(1, at(100)).recordResponse(1, A, true, 5).recordResponse(1, B,
+                true, 5);
 
         assertThat(holder.withConfig(config(6)).nextRequest(A, at(101)).wantsVote()).isTrue();
     }
@@ -81,7 +84,8 @@ class LeaseHolderTest {
         assertThat(holder.nextRequest(A, at(107)).wantsVote()).isTrue();
         assertThat(holder.nextRequest(A, at(108)).wantsVote()).isFalse();
 
-        var noSuccessor = holder.recordRequest(109, at(109)).recordResponse(109, C, false, 5).recordResponse(109, A, true, 5);
+        var noSuccessor = holder.recordRequest(109, at(109)).recordResponse(109, C, false, 5).recordResponse(109, A,
+                true, 5);
         assertThat(noSuccessor.nextRequest(A, at(109)).wantsVote()).isTrue();
     }
 
@@ -91,7 +95,8 @@ class LeaseHolderTest {
 
         assertThat(released.expiresAt()).isEqualTo(Duration.ZERO);
         assertThat(released.withConfig(config(4))).isEqualTo(released);
-        assertThat(released.withConfig(new VotingConfig(5, VotingConfigTest.voters(5), CONFIG.timing()))).isEqualTo(released);
+        assertThat(released.withConfig(new VotingConfig(5, VotingConfigTest.voters(5), CONFIG.timing())))
+                .isEqualTo(released);
         assertThat(released.withConfig(config(6))).isEqualTo(LeaseHolder.of(config(6)));
     }
 

@@ -16,7 +16,8 @@ class LeaseTimingTest {
         var timing = LeaseTiming.of(Duration.ofSeconds(seconds));
 
         assertThat(timing.lock())
-                .isGreaterThanOrEqualTo(timing.hold().plus(timing.hold().multipliedBy(3).dividedBy(100)).plusSeconds(1));
+                .isGreaterThanOrEqualTo(
+                        timing.hold().plus(timing.hold().multipliedBy(3).dividedBy(100)).plusSeconds(1));
     }
 
     @ParameterizedTest
@@ -29,6 +30,7 @@ class LeaseTimingTest {
     @Test
     void lock_shorter_than_hold_is_rejected() {
         assertThatThrownBy(() -> new LeaseTiming(Duration.ofSeconds(2), Duration.ofSeconds(1)))
-                .hasMessage("The lease timing is rejected because its lock time PT1S is shorter than its hold time PT2S");
+                .hasMessage(
+                        "The lease timing is rejected because its lock time PT1S is shorter than its hold time PT2S");
     }
 }

@@ -100,13 +100,15 @@ class VoterTest {
     @Test
     void permanent_vote_ends_when_its_epoch_is_settled() {
         var permanent = granted.respond(request(A, 5, PersistedVote.NO_EXPIRY), at(101), Map.of()).next();
-        assertThat(permanent.respond(request(B, 6, LOCK), at(200), Map.of(4L, A.node(), 5L, B.node())).granted()).isFalse();
+        assertThat(permanent.respond(request(B, 6, LOCK), at(200), Map.of(4L, A.node(), 5L, B.node())).granted())
+                .isFalse();
 
         var next = permanent.respond(request(B, 6, LOCK), at(200), Map.of(5L, A.node()));
 
         assertThat(next.granted()).isTrue();
         assertThat(next.next().isFree(at(210))).isTrue();
-        assertThat(granted.respond(request(B, 6, LOCK), at(109), Map.of(5L, A.node())).granted()).as("an expiring vote stays locked")
+        assertThat(granted.respond(request(B, 6, LOCK), at(109), Map.of(5L, A.node())).granted())
+                .as("an expiring vote stays locked")
                 .isFalse();
     }
 
@@ -191,7 +193,8 @@ class VoterTest {
         assertThat(voter.respond(request(A, 5, LOCK), at(110), Map.of()).next().highestEpoch()).isEqualTo(7);
         assertThat(voter.respond(request(A, 5, LOCK), at(111), Map.of()).next().highestEpoch()).isEqualTo(5);
         assertThat(
-                voter.respond(request(B, 7, LOCK), at(106), Map.of()).next().respond(request(A, 5, LOCK), at(115), Map.of())
+                voter.respond(request(B, 7, LOCK), at(106), Map.of()).next()
+                        .respond(request(A, 5, LOCK), at(115), Map.of())
                         .next().highestEpoch())
                 .isEqualTo(7);
     }

@@ -40,7 +40,8 @@ class VotingConfigTest {
 
     @Test
     void fewer_than_three_distinct_voters_are_rejected() {
-        assertThatThrownBy(() -> config(voters(2))).hasMessageStartingWith("The voting config is rejected because it needs at least 3 voters without duplicates, but has ");
+        assertThatThrownBy(() -> config(voters(2))).hasMessageStartingWith(
+                "The voting config is rejected because it needs at least 3 voters without duplicates, but has ");
         assertThatThrownBy(() -> config(Collections.nCopies(3, member(1)))).hasMessageContaining("without duplicates");
     }
 

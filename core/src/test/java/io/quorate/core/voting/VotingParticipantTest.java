@@ -55,9 +55,11 @@ class VotingParticipantTest {
 
     @Test
     void agent_that_shuts_down_requests_permanent_votes() {
-        assertThat(assigned.recordRequest(7, at(100)).nextRequest(SELF, at(100))).get().returns(TIMING.lock(), VoteRequest::lock);
-        assertThat(assigned.requestPermanentVotes(8).recordRequest(8, at(100)).nextRequest(SELF, at(100))).get().returns(PersistedVote.NO_EXPIRY,
+        assertThat(assigned.recordRequest(7, at(100)).nextRequest(SELF, at(100))).get().returns(TIMING.lock(),
                 VoteRequest::lock);
+        assertThat(assigned.requestPermanentVotes(8).recordRequest(8, at(100)).nextRequest(SELF, at(100))).get()
+                .returns(PersistedVote.NO_EXPIRY,
+                        VoteRequest::lock);
     }
 
     @Test
@@ -68,19 +70,22 @@ class VotingParticipantTest {
         assertThat(oneVote.hasPermanentLease()).isFalse();
         assertThat(oneVote.recordResponse(8, A, true, 5).hasPermanentLease()).as("a duplicate response").isFalse();
         assertThat(oneVote.recordResponse(8, B, false, 5).hasPermanentLease()).as("a refusal").isFalse();
-        assertThat(oneVote.recordResponse(7, B, true, 5).hasPermanentLease()).as("an earlier request for an expiring vote").isFalse();
+        assertThat(oneVote.recordResponse(7, B, true, 5).hasPermanentLease())
+                .as("an earlier request for an expiring vote").isFalse();
         assertThat(oneVote.recordResponse(8, B, true, 5).hasPermanentLease()).isTrue();
     }
 
     @Test
     void permanent_lease_ends_with_its_epoch() {
-        var permanent = assigned.requestPermanentVotes(8).recordRequest(8, at(101)).recordResponse(8, A, true, 5).recordResponse(8, B, true, 5);
+        var permanent = assigned.requestPermanentVotes(8).recordRequest(8, at(101)).recordResponse(8, A, true, 5)
+                .recordResponse(8, B, true, 5);
         assertThat(permanent.withConfig(CONFIG).hasPermanentLease()).isTrue();
         assertThat(permanent.release(5).hasPermanentLease()).as("the lease is released").isFalse();
 
         var next = permanent.withConfig(new VotingConfig(6, List.of(SELF, A, B), TIMING));
         assertThat(next.hasPermanentLease()).isFalse();
-        assertThat(next.recordResponse(8, A, true, 5).recordResponse(8, B, true, 5).hasPermanentLease()).as("late responses").isFalse();
+        assertThat(next.recordResponse(8, A, true, 5).recordResponse(8, B, true, 5).hasPermanentLease())
+                .as("late responses").isFalse();
     }
 
     /** Another thread took a higher request number and sent its request first. */
@@ -88,7 +93,8 @@ class VotingParticipantTest {
     void request_sent_just_before_the_shutdown_yields_no_permanent_vote() {
         var shuttingDown = assigned.recordRequest(9, at(100)).requestPermanentVotes(8);
 
-        assertThat(shuttingDown.recordResponse(9, A, true, 5).recordResponse(9, B, true, 5).hasPermanentLease()).isFalse();
+        assertThat(shuttingDown.recordResponse(9, A, true, 5).recordResponse(9, B, true, 5).hasPermanentLease())
+                .isFalse();
     }
 
     @Test
@@ -98,7 +104,8 @@ class VotingParticipantTest {
         assertThat(voted.hasExpiringGrant(at(110))).isFalse();
 
         var permanent = voted
-                .withVoter(voted.respond(new VoteRequest(A, 5, PersistedVote.NO_EXPIRY, true), at(101), Map.of()).next());
+                .withVoter(
+                        voted.respond(new VoteRequest(A, 5, PersistedVote.NO_EXPIRY, true), at(101), Map.of()).next());
 
         assertThat(permanent.hasExpiringGrant(at(102))).isFalse();
         assertThat(permanent.currentGrantee(at(100_000))).contains(A);
@@ -108,6 +115,7 @@ class VotingParticipantTest {
     void holder_sends_no_requests_after_a_release() {
         assertThat(assigned.release(4).nextRequest(SELF, at(100))).isPresent();
         assertThat(assigned.release(5).nextRequest(SELF, at(100))).isEmpty();
-        assertThat(VotingParticipant.restore(assigned.release(5).persistentState(), at(100)).nextRequest(SELF, at(100))).isEmpty();
+        assertThat(VotingParticipant.restore(assigned.release(5).persistentState(), at(100)).nextRequest(SELF, at(100)))
+                .isEmpty();
     }
 }

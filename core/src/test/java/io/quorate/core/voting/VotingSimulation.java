@@ -111,12 +111,14 @@ final class VotingSimulation {
         var running = nodes.stream().filter(this::isRunning).toList();
         if (running.size() > 1) {
             violations.add(now + ": "
-                    + running.stream().map(n -> n.member + " up to " + n.earlierPermitUntil + " or under " + n.participant.holder())
+                    + running.stream().map(
+                            n -> n.member + " up to " + n.earlierPermitUntil + " or under " + n.participant.holder())
                             .toList());
         }
         running.stream().filter(n -> epoch(n) <= epochToSeal && config(epochToSeal).isSealQuorum(sealedBy)).findFirst()
-                .ifPresent(n -> violations.add(now + ": " + n.member + " up to " + n.earlierPermitUntil + " at " + clock(n)
-                        + " runs under " + epoch(n) + ", which is sealed"));
+                .ifPresent(
+                        n -> violations.add(now + ": " + n.member + " up to " + n.earlierPermitUntil + " at " + clock(n)
+                                + " runs under " + epoch(n) + ", which is sealed"));
     }
 
     private boolean isRunning(Node node) {
@@ -125,7 +127,8 @@ final class VotingSimulation {
 
     /** Returns until when the node's pods may run. They keep their last permit even if the assignment changes. */
     private static Duration runsUntil(Node node) {
-        return node.participant.holder().map(LeaseHolder::expiresAt).filter(Duration::isPositive).map(t -> t.plus(FREEZE_DELAY))
+        return node.participant.holder().map(LeaseHolder::expiresAt).filter(Duration::isPositive)
+                .map(t -> t.plus(FREEZE_DELAY))
                 .filter(t -> t.compareTo(node.earlierPermitUntil) > 0).orElse(node.earlierPermitUntil);
     }
 
@@ -154,12 +157,14 @@ final class VotingSimulation {
     private void voteRound(Node node) {
         var requestNumber = nextRequestNumber++;
         node.participant = node.participant.recordRequest(requestNumber, clock(node));
-        node.participant.nextRequest(node.member, clock(node)).ifPresent(request -> nodes.forEach(v -> send(node, v, () -> {
-            var response = v.participant.respond(request, clock(v), Map.of());
-            v.participant = v.participant.withVoter(response.next());
-            var responder = v.member;
-            send(v, node, () -> node.participant = node.participant.recordResponse(requestNumber, responder, response.granted(), response.next().highestEpoch()));
-        })));
+        node.participant.nextRequest(node.member, clock(node))
+                .ifPresent(request -> nodes.forEach(v -> send(node, v, () -> {
+                    var response = v.participant.respond(request, clock(v), Map.of());
+                    v.participant = v.participant.withVoter(response.next());
+                    var responder = v.member;
+                    send(v, node, () -> node.participant = node.participant.recordResponse(requestNumber, responder,
+                            response.granted(), response.next().highestEpoch()));
+                })));
         if (node.participant.hasPermanentLease()) {
             node.earlierPermitUntil = PersistedVote.NO_EXPIRY;
         }
@@ -213,7 +218,8 @@ final class VotingSimulation {
     }
 
     private void restartAgent(Node node) {
-        node.participant = new VotingParticipant(Voter.restore(node.participant.voter().vote(), clock(node)), node.participant.holder(), 0,
+        node.participant = new VotingParticipant(Voter.restore(node.participant.voter().vote(), clock(node)),
+                node.participant.holder(), 0,
                 OptionalLong.empty(), Set.of());
     }
 
@@ -229,7 +235,8 @@ final class VotingSimulation {
         node.participant = node.participant.release(epoch(node));
         var member = node.member;
         var releasedEpoch = epoch(node);
-        nodes.forEach(v -> send(node, v, () -> v.participant = v.participant.withVoter(v.participant.voter().release(member, releasedEpoch))));
+        nodes.forEach(v -> send(node, v,
+                () -> v.participant = v.participant.withVoter(v.participant.voter().release(member, releasedEpoch))));
     }
 
     /** Also models another machine that takes over the name. It happens once, because a majority must remain. */

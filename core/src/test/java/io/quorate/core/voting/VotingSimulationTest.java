@@ -14,7 +14,8 @@ class VotingSimulationTest {
     @Test
     void at_most_one_node_runs_the_group_and_one_does_after_recovery() {
         assertThat(LongStream.range(0, RUNS).boxed().flatMap(
-                seed -> new VotingSimulation(seed).run().stream().map(violation -> "seed " + seed + ": " + violation)).findFirst())
+                seed -> new VotingSimulation(seed).run().stream().map(violation -> "seed " + seed + ": " + violation))
+                .findFirst())
                 .isEmpty();
     }
 }

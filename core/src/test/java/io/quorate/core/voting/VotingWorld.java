@@ -31,7 +31,8 @@ record VotingWorld(List<Node> nodes, List<Boolean> sealed, int restarts, Optiona
     private static final Duration NOW = Duration.ofDays(1);
     private static final int MAX_EPOCH = 2;
     private static final int MAX_RESTARTS = 1;
-    private static final List<List<Integer>> PERMUTATIONS = List.of(List.of(0, 1, 2), List.of(0, 2, 1), List.of(1, 0, 2),
+    private static final List<List<Integer>> PERMUTATIONS = List.of(List.of(0, 1, 2), List.of(0, 2, 1),
+            List.of(1, 0, 2),
             List.of(1, 2, 0), List.of(2, 0, 1), List.of(2, 1, 0));
 
     /**
@@ -98,14 +99,16 @@ record VotingWorld(List<Node> nodes, List<Boolean> sealed, int restarts, Optiona
         }
         var sealedBy = IntStream.range(0, MEMBERS.size()).filter(sealed::get).mapToObj(MEMBERS::get).toList();
         return running.stream()
-                .filter(n -> n.assignedEpoch() == 1 && config(1, LeaseTiming.of(Duration.ofSeconds(3))).isSealQuorum(sealedBy))
+                .filter(n -> n.assignedEpoch() == 1
+                        && config(1, LeaseTiming.of(Duration.ofSeconds(3))).isSealQuorum(sealedBy))
                 .findFirst().map(_ -> "a node runs the group under a sealed epoch");
     }
 
     private String describeTrace() {
         var steps = new ArrayList<String>();
         for (var transition = trace; transition.isPresent(); transition = transition.get().previous()) {
-            steps.addFirst(transition.get().description().formatted(transition.get().first() + 1, transition.get().second() + 1));
+            steps.addFirst(transition.get().description().formatted(transition.get().first() + 1,
+                    transition.get().second() + 1));
         }
         return String.join(", ", steps);
     }
@@ -137,10 +140,12 @@ record VotingWorld(List<Node> nodes, List<Boolean> sealed, int restarts, Optiona
         if (node.holder().filter(h -> !h.released()).isEmpty()) {
             return;
         }
-        var response = nodes.get(v).voter().respond(new VoteRequest(MEMBERS.get(n), node.assignedEpoch(), timing.lock(), true), NOW,
+        var response = nodes.get(v).voter().respond(
+                new VoteRequest(MEMBERS.get(n), node.assignedEpoch(), timing.lock(), true), NOW,
                 Map.of());
         if (response.granted()) {
-            for (var requestedAt = NOW; requestedAt.plus(timing.hold()).compareTo(NOW) > 0; requestedAt = requestedAt.minus(TICK)) {
+            for (var requestedAt = NOW; requestedAt.plus(timing.hold()).compareTo(NOW) > 0; requestedAt = requestedAt
+                    .minus(TICK)) {
                 var inFlight = new HashMap<>(node.inFlight());
                 inFlight.merge(MEMBERS.get(v), requestedAt, (a, b) -> a.compareTo(b) > 0 ? a : b);
                 consumer.accept(with(v, response.next()).with(n, node.holder(), inFlight)
@@ -156,7 +161,9 @@ record VotingWorld(List<Node> nodes, List<Boolean> sealed, int restarts, Optiona
             var inFlight = new HashMap<>(node.inFlight());
             inFlight.remove(MEMBERS.get(v));
             consumer.accept(with(n,
-                    node.holder().map(h -> h.recordRequest(v, requestedAt).recordResponse(v, MEMBERS.get(v), true, h.config().epoch())),
+                    node.holder()
+                            .map(h -> h.recordRequest(v, requestedAt).recordResponse(v, MEMBERS.get(v), true,
+                                    h.config().epoch())),
                     inFlight).after("n%1$d receives the vote of n%2$d", n, v));
         }
     }
@@ -201,7 +208,8 @@ record VotingWorld(List<Node> nodes, List<Boolean> sealed, int restarts, Optiona
     private void release(int n, Consumer<VotingWorld> consumer) {
         if (nodes.get(n).holder().isPresent()) {
             consumer.accept(
-                    with(n, nodes.get(n).holder().map(LeaseHolder::release), Map.of()).after("n%d releases its lease", n, n));
+                    with(n, nodes.get(n).holder().map(LeaseHolder::release), Map.of()).after("n%d releases its lease",
+                            n, n));
         }
     }
 
@@ -261,7 +269,8 @@ record VotingWorld(List<Node> nodes, List<Boolean> sealed, int restarts, Optiona
             var node = nodes.get(n);
             var vote = node.voter().vote();
             votedFor[n] = vote.holder().map(MEMBERS::indexOf).orElse(size);
-            own[n] = (int) (((vote.epoch() * ticks + node.voter().lockedUntil().toSeconds() - NOW.toSeconds()) * (MAX_EPOCH + 1)
+            own[n] = (int) (((vote.epoch() * ticks + node.voter().lockedUntil().toSeconds() - NOW.toSeconds())
+                    * (MAX_EPOCH + 1)
                     + node.assignedEpoch()) * 2 + (node.isReleased() ? 1 : 0)) * 2 + (sealed.get(n) ? 1 : 0);
             for (int v = 0; v < size; v++) {
                 votes[n][v] = ticksLeft(node.holder().map(LeaseHolder::grants).orElse(Map.of()), v, timing) * ticks
@@ -286,6 +295,8 @@ record VotingWorld(List<Node> nodes, List<Boolean> sealed, int restarts, Optiona
     /** Returns the number of ticks for which a grant still counts. */
     private static int ticksLeft(Map<Member, Duration> times, int voter, LeaseTiming timing) {
         var requestedAt = times.get(MEMBERS.get(voter));
-        return requestedAt == null ? 0 : (int) Math.max(0, requestedAt.toSeconds() + timing.hold().toSeconds() - NOW.toSeconds());
+        return requestedAt == null
+                ? 0
+                : (int) Math.max(0, requestedAt.toSeconds() + timing.hold().toSeconds() - NOW.toSeconds());
     }
 }
