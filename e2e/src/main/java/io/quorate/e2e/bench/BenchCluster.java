@@ -112,10 +112,14 @@ final class BenchCluster implements AutoCloseable {
     String memory() { return operator.memory(); }
 
     /** Adds nodes until the cluster has this many, including the crashable ones. */
-    void grow(int nodes) { fleet.grow(nodes - crashable.size()); }
+    void grow(int nodes) {
+        fleet.grow(nodes - crashable.size());
+    }
 
     /** Returns the name of a node that never crashes, by its zero-based index. */
-    String node(int number) { return fleet.node(number); }
+    String node(int number) {
+        return fleet.node(number);
+    }
 
     void crash(String node) { crashable.get(node).crash(); }
 
@@ -138,14 +142,17 @@ final class BenchCluster implements AutoCloseable {
 
     boolean isPlainReady(String name) {
         return Objects.equals(1,
-                client().apps().statefulSets().inNamespace(PLAIN_NAMESPACE).withName(name).get().getStatus().getReadyReplicas());
+                client().apps().statefulSets().inNamespace(PLAIN_NAMESPACE).withName(name).get().getStatus()
+                        .getReadyReplicas());
     }
 
     /** Deletes all StatefulSets without a group, and waits until their namespace is gone. */
     void removePlain(Check check) {
         client().namespaces().withName(PLAIN_NAMESPACE).delete();
         check.becomes("The StatefulSets are deleted",
-                () -> client().namespaces().withName(PLAIN_NAMESPACE).get() == null ? "" : "their namespace still exists; ");
+                () -> client().namespaces().withName(PLAIN_NAMESPACE).get() == null
+                        ? ""
+                        : "their namespace still exists; ");
     }
 
     void create(String manifest) {

@@ -62,10 +62,14 @@ final class PlainWorkloads {
     List<String> rows() {
         check.becomes("The Deployment without Quorate runs on another node",
                 () -> replacementStart("Deployment").isPresent() ? "" : "no pod; ");
-        return KINDS.stream().map(kind -> "%s without Quorate, after the loss of its node: %s.".formatted(kind, replacementStart(kind)
-                .map(since -> "a second pod ran on another node after " + Duration.between(crashed, since).toSeconds()
-                        + " s, without proof that the first had stopped")
-                .orElse("no replacement pod was running after " + Duration.between(crashed, Instant.now()).toSeconds() + " s")))
+        return KINDS.stream()
+                .map(kind -> "%s without Quorate, after the loss of its node: %s.".formatted(kind,
+                        replacementStart(kind)
+                                .map(since -> "a second pod ran on another node after "
+                                        + Duration.between(crashed, since).toSeconds()
+                                        + " s, without proof that the first had stopped")
+                                .orElse("no replacement pod was running after "
+                                        + Duration.between(crashed, Instant.now()).toSeconds() + " s")))
                 .toList();
     }
 

@@ -52,11 +52,14 @@ final class ScaleCost {
         cluster.startOperator();
         check.becomes("The operator has reconciled all groups", () -> missing(cluster.metrics().plans(), groups));
         return List.of("Without Quorate, %d StatefulSets were ready after %d s.".formatted(groups, plain),
-                "On %d nodes, %d groups with three owners each were created within %d s.".formatted(nodes, groups, applied),
+                "On %d nodes, %d groups with three owners each were created within %d s.".formatted(nodes, groups,
+                        applied),
                 "All groups were active after %d s, with %d requests each. Operator memory: %s.".formatted(active,
                         started.since(before).all() / groups, memory),
-                "While idle, the operator sent %.1f requests a second.".formatted((double) idle.all() / IDLE_PERIOD.toSeconds()),
-                "After a restart, it reconciled all groups within %d s. Operator memory: %s.".formatted(since(restartedAt),
+                "While idle, the operator sent %.1f requests a second."
+                        .formatted((double) idle.all() / IDLE_PERIOD.toSeconds()),
+                "After a restart, it reconciled all groups within %d s. Operator memory: %s.".formatted(
+                        since(restartedAt),
                         cluster.memory()));
     }
 

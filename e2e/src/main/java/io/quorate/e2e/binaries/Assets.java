@@ -31,7 +31,8 @@ record Assets(Path folder) {
         var version = version(folder.resolve("kube-apiserver"));
         var minor = Pattern.compile("v1\\.(\\d+)").matcher(version);
         if (!minor.find() || Integer.parseInt(minor.group(1)) < OLDEST_MINOR) {
-            throw new Unmet("KUBEBUILDER_ASSETS=" + folder + " has a kube-apiserver that reports " + version + OTHERWISE);
+            throw new Unmet(
+                    "KUBEBUILDER_ASSETS=" + folder + " has a kube-apiserver that reports " + version + OTHERWISE);
         }
     }
 

@@ -43,7 +43,8 @@ public record Groups(KubernetesClient client, String namespace) {
         var phases = lastMove(group);
         return "the loss was detected after " + phases.detect() + (phases.fence() == null
                 ? ", the stop was confirmed after " + phases.stop() + " more"
-                : ", the fence was requested after " + phases.stop() + " more and completed after " + phases.fence() + " more")
+                : ", the fence was requested after " + phases.stop() + " more and completed after " + phases.fence()
+                        + " more")
                 + ", and the group was ready after " + phases.start() + " more; " + phases.total() + " in total";
     }
 

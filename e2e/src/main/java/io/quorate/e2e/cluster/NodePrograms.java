@@ -67,7 +67,8 @@ public record NodePrograms(Path kubelet, Path containerd, Path runc, Path networ
             need("gcc", "install gcc and the C library's headers to build runc, or install runc");
         }
         if (Binaries.cache().startsWith("/var/lib") || Binaries.cache().startsWith("/var/log")) {
-            throw new Unmet("real nodes mount their own /var/lib and /var/log: set QUORATE_CACHE to a directory outside both");
+            throw new Unmet(
+                    "real nodes mount their own /var/lib and /var/log: set QUORATE_CACHE to a directory outside both");
         }
         NodeNetwork.tryOut();
     }

@@ -51,7 +51,9 @@ public final class OperatorMetrics {
     }
 
     /** Returns the number of groups whose Ready condition is True. */
-    public long readyGroups() { return sum(samples(), "quorate_groups", "ready=\"True\""); }
+    public long readyGroups() {
+        return sum(samples(), "quorate_groups", "ready=\"True\"");
+    }
 
     /** Returns the number of group plans that the operator has computed since it started. */
     public long plans() {

@@ -136,10 +136,12 @@ final class NineNodes implements DemoStory {
         check.becomes("g220 has 2 of 3 votes and keeps running",
                 () -> differs("the vote count of g220", groups.votes("g220"), "2/3") + active("g220", "n202"));
         check.becomes("g226 runs on n210", () -> active("g226", "n210"));
-        check.holds("The fence is the evidence that the old instance has stopped", () -> differs("evidence", groups.evidence("g226"), "NodeFenced"));
+        check.holds("The fence is the evidence that the old instance has stopped",
+                () -> differs("evidence", groups.evidence("g226"), "NodeFenced"));
         timeline.tells("g226 failed over: " + groups.phases("g226"));
         check.holds("The records of g220, g222 and g224 have not changed",
-                () -> differs("the map of record versions", without("g226", groups.records()), without("g226", records)));
+                () -> differs("the map of record versions", without("g226", groups.records()),
+                        without("g226", records)));
         check.holds("The audit log shows the operator's writes for g220 and g226",
                 () -> lacksWrites(mark, "g220", "resourcegroups/status/g220")
                         + lacksWrites(mark, "g226", "configmaps/quorate-group-g226"));
@@ -157,7 +159,8 @@ final class NineNodes implements DemoStory {
         check.holds("n208 has a new boot ID", () -> api.bootId("n208").equals(before) ? "it is still " + before : "");
         check.holds("g226 stays on n210, and n208 does not restart the deleted pod", () -> active("g226", "n210"));
         crash("n210");
-        check.becomes("No method can fence n210, so g226 reports that it needs a fence", () -> fenceNeeded("g226", "n210"));
+        check.becomes("No method can fence n210, so g226 reports that it needs a fence",
+                () -> fenceNeeded("g226", "n210"));
         timeline.quotes(groups.message("g226", "Stalled"));
         check.holds("g226 does not start on another node without evidence that it has stopped",
                 () -> differs("the set of nodes with its pods", groups.nodes("g226"), Set.of("n210")));

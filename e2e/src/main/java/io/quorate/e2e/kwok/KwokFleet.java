@@ -36,7 +36,9 @@ public final class KwokFleet implements AutoCloseable {
     }
 
     /** Returns the name of the node with this zero-based index. */
-    public String node(int number) { return "%s-%04d".formatted(name, number); }
+    public String node(int number) {
+        return "%s-%04d".formatted(name, number);
+    }
 
     /** Adds nodes until there are this many, and waits until all are schedulable. */
     public void grow(int nodes) {
@@ -44,7 +46,8 @@ public final class KwokFleet implements AutoCloseable {
                 i -> new Registration(node(i), Map.of(LABEL, name, "kubernetes.io/hostname", node(i)),
                         UUID.randomUUID().toString(), UUID.randomUUID().toString()).register(plane.kubelets()));
         size = Math.max(size, nodes);
-        Awaitility.await(size + " nodes are Ready").atMost(READY_TIMEOUT).pollInterval(Duration.ofSeconds(2)).ignoreExceptions()
+        Awaitility.await(size + " nodes are Ready").atMost(READY_TIMEOUT).pollInterval(Duration.ofSeconds(2))
+                .ignoreExceptions()
                 .until(() -> plane.client().nodes().withLabel(LABEL, name).list().getItems().stream()
                         .filter(KwokNode::takesPods).count() == size);
     }

@@ -28,7 +28,8 @@ public record Scratch(Path path) {
             removeAbandoned(parent, prefix);
             var free = Files.getFileStore(parent).getUsableSpace() / MIB;
             if (free < FREE_MIB) {
-                throw new Unmet("only " + free + " MiB are free in " + parent + ": free up at least " + FREE_MIB + " MiB");
+                throw new Unmet(
+                        "only " + free + " MiB are free in " + parent + ": free up at least " + FREE_MIB + " MiB");
             }
             var path = Files.createTempDirectory(parent, prefix);
             InUse.mark(path);

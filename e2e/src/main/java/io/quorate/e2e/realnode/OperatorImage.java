@@ -35,7 +35,8 @@ public final class OperatorImage {
                 run("cp", "-L", "--parents", library, root.toString());
             }
             run(programs.node().toString(), "image-of", REPOSITORY + ":" + TAG, image.toString(), root.toString(),
-                    "{\"Entrypoint\": %s, \"User\": \"%s\"}".formatted(dockerfileArgument("ENTRYPOINT"), dockerfileArgument("USER")));
+                    "{\"Entrypoint\": %s, \"User\": \"%s\"}".formatted(dockerfileArgument("ENTRYPOINT"),
+                            dockerfileArgument("USER")));
             return image;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -64,11 +64,13 @@ public record VirtualMachine(Path kernel, Path initrd) {
      * @param log the directory for the guest's console log
      * @param monitor the socket of the QEMU monitor
      */
-    List<String> command(Path sharedDir, Path startScript, Path disk, Path log, Path monitor, String tapDevice, String macAddress) {
+    List<String> command(Path sharedDir, Path startScript, Path disk, Path log, Path monitor, String tapDevice,
+            String macAddress) {
         return List.of(QEMU, "-accel", "tcg,thread=multi", "-cpu", "max,-erms,-fsrm", "-smp", "2", "-m", "2560",
                 "-display", "none", "-no-reboot", "-serial", "file:" + log.resolve("console.log"), "-monitor",
                 "unix:" + monitor + ",server=on,wait=off", "-rtc",
-                "base=" + LocalDateTime.now(ZoneOffset.UTC).plus(CLOCK_OFFSET).truncatedTo(ChronoUnit.SECONDS), "-kernel",
+                "base=" + LocalDateTime.now(ZoneOffset.UTC).plus(CLOCK_OFFSET).truncatedTo(ChronoUnit.SECONDS),
+                "-kernel",
                 kernel.toString(), "-initrd", initrd.toString(),
                 "-append",
                 "console=ttyS0 quiet panic=-1 mitigations=off clearcpuid=112 transparent_hugepage=never tick="

@@ -73,7 +73,8 @@ public final class VirtualNode implements AutoCloseable {
     }
 
     public void awaitReady() {
-        Awaitility.await("virtual machine " + name() + " is Ready").atMost(READY_TIMEOUT).pollInterval(Duration.ofSeconds(1))
+        Awaitility.await("virtual machine " + name() + " is Ready").atMost(READY_TIMEOUT)
+                .pollInterval(Duration.ofSeconds(1))
                 .ignoreExceptions().until(() -> {
                     process.mustBeAlive();
                     return plane.client().nodes().withName(name()).get().getStatus().getConditions().stream()
@@ -153,8 +154,9 @@ public final class VirtualNode implements AutoCloseable {
                 programs.containerd().getParent(), "KUBELET", programs.kubelet(), "KUBECONFIG",
                 plane.kubeconfig("system:node:" + name()));
         try {
-            Files.writeString(startScript, variables.entrySet().stream().map(e -> e.getKey() + "='" + e.getValue() + "'\n")
-                    .collect(Collectors.joining()) + NodeFiles.template("begin.sh"));
+            Files.writeString(startScript,
+                    variables.entrySet().stream().map(e -> e.getKey() + "='" + e.getValue() + "'\n")
+                            .collect(Collectors.joining()) + NodeFiles.template("begin.sh"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -62,7 +62,8 @@ class WebhookTest {
         try (var client = Connection.to(Credentials.client(plane.kubeconfig("admin"))).build();
                 var probe = new GateProbe(client)) {
             upgrade(plane, "agent.enabled=true,agent.operatorURL=https://127.0.0.1:1");
-            assertThat(admittedSpec(client, SPECS.getFirst()).getVolumes()).as("volumes before any agent has connected").isEmpty();
+            assertThat(admittedSpec(client, SPECS.getFirst()).getVolumes()).as("volumes before any agent has connected")
+                    .isEmpty();
             recordAgentContact(plane);
             await("new pods get the agent volume")
                     .until(() -> !admittedSpec(client, SPECS.getFirst()).getVolumes().isEmpty());

@@ -168,7 +168,8 @@ class BinariesTest {
     void assets_that_lack_a_program_are_named() throws IOException {
         assets("kube-apiserver", "echo Kubernetes v1.37.2");
 
-        assertThat(ask(dir.resolve("cache"))).startsWith("KUBEBUILDER_ASSETS=" + dir + "/assets has no etcd: set it to a ")
+        assertThat(ask(dir.resolve("cache")))
+                .startsWith("KUBEBUILDER_ASSETS=" + dir + "/assets has no etcd: set it to a ")
                 .hasLineCount(1);
     }
 
@@ -176,7 +177,8 @@ class BinariesTest {
     void assets_that_are_not_there_are_named() throws IOException {
         assets = dir.resolve("nowhere").toString();
 
-        assertThat(ask(dir.resolve("cache"))).contains("has no etcd and no kube-apiserver: set it to a").hasLineCount(1);
+        assertThat(ask(dir.resolve("cache"))).contains("has no etcd and no kube-apiserver: set it to a")
+                .hasLineCount(1);
     }
 
     @Test
@@ -184,8 +186,10 @@ class BinariesTest {
         assets("etcd", "exit 0");
         assets("kube-apiserver", "echo Kubernetes v1.35.4");
 
-        assertThat(ask(dir.resolve("cache"))).contains("a kube-apiserver that reports Kubernetes v1.35.4: set it to a directory "
-                + "with etcd and kube-apiserver 1.36 or newer").hasLineCount(1);
+        assertThat(ask(dir.resolve("cache")))
+                .contains("a kube-apiserver that reports Kubernetes v1.35.4: set it to a directory "
+                        + "with etcd and kube-apiserver 1.36 or newer")
+                .hasLineCount(1);
     }
 
     @Test

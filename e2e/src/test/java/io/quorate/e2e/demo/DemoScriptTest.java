@@ -209,7 +209,8 @@ class DemoScriptTest {
         program(path.resolve("rm"), "exit 1");
         program(dir.resolve("target/building"), "");
 
-        refused(run(), "the output of an interrupted build cannot be removed: remove the target directory of each module");
+        refused(run(),
+                "the output of an interrupted build cannot be removed: remove the target directory of each module");
     }
 
     @Test

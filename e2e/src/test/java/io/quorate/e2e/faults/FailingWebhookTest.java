@@ -51,7 +51,8 @@ class FailingWebhookTest {
                 spec: {group: db, to: $2, until: "2099-01-01T00:00:00Z"}
                 """);
 
-        scene.until("the Relocation reports the webhook's error", s -> s.kubectl("get", "relocation", "-o", "json").contains(FAILED));
+        scene.until("the Relocation reports the webhook's error",
+                s -> s.kubectl("get", "relocation", "-o", "json").contains(FAILED));
         assertThat(scene.pod()).matches(Scene::ready);
         removeWebhook(scene);
         scene.awaitActive(2);
@@ -66,7 +67,8 @@ class FailingWebhookTest {
         scene.kubectl("delete", "pod", "--all");
 
         assertThat(scene.awaitReason("Stalled", "PodRefused")).contains(FAILED);
-        scene.until("the ReplicaSet is annotated", s -> s.kubectl("get", "replicaset", "-o", "json").contains(Names.WOKEN));
+        scene.until("the ReplicaSet is annotated",
+                s -> s.kubectl("get", "replicaset", "-o", "json").contains(Names.WOKEN));
         removeWebhook(scene);
         scene.awaitActive(1);
     }

@@ -38,7 +38,8 @@ class FencingTest {
 
     @Test
     void a_lost_node_is_switched_off_by_a_job_and_the_group_moves(Scene scene) {
-        scene.create(FencingSteps.JOB_TEMPLATE, FencingSteps.METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
+        scene.create(FencingSteps.JOB_TEMPLATE,
+                FencingSteps.METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
         scene.active(STATEFUL_SET);
         var first = scene.pod().getMetadata().getUid();
 
@@ -143,8 +144,9 @@ class FencingTest {
     void of_three_nodes_that_are_lost_at_once_two_are_fenced_and_evidence_for_the_third_counts_at_once(Scene scene) {
         var zone = "topology.kubernetes.io/zone";
         scene.kubectl("label", "node", "$1", zone + "=$0");
-        scene.create(FencingSteps.JOB_TEMPLATE, FencingSteps.METHOD.formatted("zone", 10, "type: Job\n  job: {podTemplate: fence-ipmi}")
-                .replace("kubernetes.io/hostname: $1", zone + ": $0"));
+        scene.create(FencingSteps.JOB_TEMPLATE,
+                FencingSteps.METHOD.formatted("zone", 10, "type: Job\n  job: {podTemplate: fence-ipmi}")
+                        .replace("kubernetes.io/hostname: $1", zone + ": $0"));
         try (var second = another(scene, "n4", zone); var third = another(scene, "n5", zone)) {
             var homes = Map.of(scene.node(1).name(), "db", second.name(), "web", third.name(), "cache");
             homes.forEach((node, g) -> scene.create(Scene.as(g, GROUP).replace("$1", node), Scene.as(g, STATEFUL_SET)));
@@ -185,7 +187,8 @@ class FencingTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 5, 20})
     void groups_on_a_lost_node_are_served_by_one_or_two_attempts(int groups, Scene scene) {
-        scene.create(FencingSteps.JOB_TEMPLATE, FencingSteps.METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
+        scene.create(FencingSteps.JOB_TEMPLATE,
+                FencingSteps.METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
         var names = IntStream.range(0, groups).mapToObj(i -> "web-" + i).toList();
         names.forEach(n -> scene.create(GROUP.replace("{name: db}", "{name: " + n + "}"),
                 STATEFUL_SET.replace(": db", ": " + n)));
@@ -225,7 +228,8 @@ class FencingTest {
 
     @Test
     void when_nothing_can_fence_the_node_a_person_is_asked_and_believed(Scene scene) throws Exception {
-        scene.create(FencingSteps.JOB_TEMPLATE, FencingSteps.METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
+        scene.create(FencingSteps.JOB_TEMPLATE,
+                FencingSteps.METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
         scene.active(STATEFUL_SET);
         var boot = scene.node(1).bootId();
 

@@ -67,8 +67,9 @@ class Medik8sTest {
             @Override
             void succeed(Scene scene) {
                 setCondition(scene, "Processing", "True");
-                scene.until("the fence is in progress", s -> FencingSteps.fence(s).flatMap(Fences::condition).orElseThrow()
-                        .getMessage().endsWith(s.node(1).name()));
+                scene.until("the fence is in progress",
+                        s -> FencingSteps.fence(s).flatMap(Fences::condition).orElseThrow()
+                                .getMessage().endsWith(s.node(1).name()));
                 scene.declareOff(1);
             }
         },

@@ -47,7 +47,8 @@ class GroupLifeTest {
 
     @Test
     void a_pod_is_adopted_only_once_no_partition_keeps_the_template_without_the_label(Scene scene) {
-        scene.create(SampleWorkloads.UNGROUPED_STATEFUL_SET.replace("type: OnDelete", "rollingUpdate: {partition: 1}"), GROUP);
+        scene.create(SampleWorkloads.UNGROUPED_STATEFUL_SET.replace("type: OnDelete", "rollingUpdate: {partition: 1}"),
+                GROUP);
         scene.until("it runs", s -> Scene.ready(s.pod()));
         var uid = scene.pod().getMetadata().getUid();
         SampleWorkloads.addToGroup(scene);

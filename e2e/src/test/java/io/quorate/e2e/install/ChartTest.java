@@ -109,7 +109,8 @@ class ChartTest {
             "OpenShift, '', security.openshift.io/v1, "})
     void it_runs_as_the_user_that_the_platform_permits(String platform, String suffix, String api, Long user,
             ControlPlane plane) throws IOException {
-        var made = HelmChart.dryRun(plane, "--kube-version", HelmChart.kubeVersion(plane) + suffix, "--api-versions", api);
+        var made = HelmChart.dryRun(plane, "--kube-version", HelmChart.kubeVersion(plane) + suffix, "--api-versions",
+                api);
 
         assertThat(List.of(one(made, Deployment.class, "quorate").getSpec().getTemplate().getSpec(),
                 one(made, Job.class, "quorate-check-uninstall").getSpec().getTemplate().getSpec())).as(platform)
@@ -130,7 +131,8 @@ class ChartTest {
     void agents_look_for_the_kubelet_where_the_platform_has_it(ControlPlane plane) throws IOException {
         looksIn("/var/lib/kubelet", HelmChart.dryRun(plane));
         looksIn("/data/kubelet", HelmChart.dryRun(plane, "--set", "agent.kubeletFolder=/data/kubelet"));
-        looksIn("/var/lib/k0s/kubelet", HelmChart.dryRun(plane, "--kube-version", HelmChart.kubeVersion(plane) + "+k0s"));
+        looksIn("/var/lib/k0s/kubelet",
+                HelmChart.dryRun(plane, "--kube-version", HelmChart.kubeVersion(plane) + "+k0s"));
 
         var nodes = plane.client().nodes();
         var microK8s = new NodeBuilder().withNewMetadata().withName("micro").addToLabels("microk8s.io/cluster", "true")
@@ -202,7 +204,8 @@ class ChartTest {
     /** Elsewhere nobody has the rights of the webhook, and it is not there. */
     @Test
     void before_kubernetes_1_36_the_operator_puts_on_the_gate(ControlPlane plane) throws IOException {
-        var made = HelmChart.dryRun(plane, "--kube-version", "1.35.3", "--set", "watchNamespaces={kube-public,default}");
+        var made = HelmChart.dryRun(plane, "--kube-version", "1.35.3", "--set",
+                "watchNamespaces={kube-public,default}");
 
         var webhook = one(made, MutatingWebhookConfiguration.class, "quorate-gate").getWebhooks().getFirst();
         assertThat(webhook.getFailurePolicy()).isEqualTo("Fail");
@@ -220,7 +223,8 @@ class ChartTest {
 
     @Test
     void a_way_to_put_on_the_gate_that_cannot_work_is_refused(ControlPlane plane) {
-        assertThatThrownBy(() -> HelmChart.template(plane, "--set", "admission.gate=Policy", "--kube-version", "1.35.3"))
+        assertThatThrownBy(
+                () -> HelmChart.template(plane, "--set", "admission.gate=Policy", "--kube-version", "1.35.3"))
                 .hasMessageContaining("admission.gate: \"Policy\" requires Kubernetes 1.36 or later,"
                         + " but the cluster runs v1.35.3; use Auto");
         assertThatThrownBy(() -> HelmChart.template(plane, "--set", "admission.gate=Webhook,operator.enabled=false"))

@@ -68,6 +68,7 @@ class ManifestsTest {
     }
 
     private static void git(Path directory, String... arguments) {
-        Command.run(Stream.concat(Stream.of("git", "-C", directory.toString()), Stream.of(arguments)).toList(), Map.of());
+        Command.run(Stream.concat(Stream.of("git", "-C", directory.toString()), Stream.of(arguments)).toList(),
+                Map.of());
     }
 }

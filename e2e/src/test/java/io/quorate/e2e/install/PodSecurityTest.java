@@ -36,11 +36,13 @@ class PodSecurityTest {
             talos.create();
 
             assertThat(install(plane, "--set", "networkPolicy.enabled=false"))
-                    .contains(AGENTS_OMITTED + "Talos", "enforce=privileged").doesNotContain(AGENTS_ADDED, POLICY_ADDED);
+                    .contains(AGENTS_OMITTED + "Talos", "enforce=privileged")
+                    .doesNotContain(AGENTS_ADDED, POLICY_ADDED);
             talos.delete();
             enforce(plane, "baseline");
             assertThat(install(plane, "--reset-values"))
-                    .contains(AGENTS_OMITTED + "the namespace enforces the Pod Security Standard baseline", POLICY_ADDED)
+                    .contains(AGENTS_OMITTED + "the namespace enforces the Pod Security Standard baseline",
+                            POLICY_ADDED)
                     .doesNotContain(AGENTS_ADDED);
             assertThat(plane.kubectl("get", "daemonsets,csidrivers", "-A", "-o", "name")).isEmpty();
 

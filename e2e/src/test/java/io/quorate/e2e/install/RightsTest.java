@@ -118,8 +118,10 @@ class RightsTest {
     @Test
     void each_right_that_the_chart_grants_is_used_and_none_is_missing(Scene scene)
             throws IOException {
-        scene.create(VOLUME.formatted(scene.namespace()), WORKLOADS, RESOURCES, FencingSteps.METHOD.formatted("ipmi", 10,
-                "type: Job\n  job: {podTemplate: $1}\n  outOfService: AfterFence").replace("$0", Cluster.INSTALLED),
+        scene.create(VOLUME.formatted(scene.namespace()), WORKLOADS, RESOURCES,
+                FencingSteps.METHOD.formatted("ipmi", 10,
+                        "type: Job\n  job: {podTemplate: $1}\n  outOfService: AfterFence")
+                        .replace("$0", Cluster.INSTALLED),
                 FencingSteps.METHOD.replace("$1", "$2").formatted("ipmi", 10, "type: Job\n  job: {podTemplate: $2}")
                         .replace("$0", Cluster.INSTALLED));
         scene.createIn(Cluster.INSTALLED, TEMPLATE.formatted("$1", "$2"), TEMPLATE.formatted("$2", "nobody"));

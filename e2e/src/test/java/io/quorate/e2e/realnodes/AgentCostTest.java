@@ -63,7 +63,8 @@ class AgentCostTest {
             plane.kubectl("apply", "-n", "cost", "-f", Files.writeString(dir.resolve("groups.yaml"), manifest)
                     .toString());
             var groups = new Groups(plane.client(), "cost");
-            Awaitility.await("all groups are protected by self-fencing").atMost(Duration.ofMinutes(2)).ignoreExceptions()
+            Awaitility.await("all groups are protected by self-fencing").atMost(Duration.ofMinutes(2))
+                    .ignoreExceptions()
                     .until(() -> IntStream.range(0, GROUPS).allMatch(
                             i -> groups.reason("g" + i, "Ready").equals("Active") && groups
                                     .message("g" + i, "ReadyToFailOver").contains("has lost its votes")));
@@ -134,7 +135,8 @@ class AgentCostTest {
         @Override
         public String toString() {
             var all = before.keySet();
-            var maxCpuNanos = all.stream().mapToLong(p -> cpuTime(p).minus(before.get(p)).toNanos()).max().orElseThrow();
+            var maxCpuNanos = all.stream().mapToLong(p -> cpuTime(p).minus(before.get(p)).toNanos()).max()
+                    .orElseThrow();
             return "%d MiB resident, %.2f %% of a core".formatted(
                     maxResidentBytes() / (1024 * 1024),
                     100.0 * maxCpuNanos / (System.nanoTime() - startNanos));

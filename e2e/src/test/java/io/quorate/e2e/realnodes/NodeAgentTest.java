@@ -159,7 +159,8 @@ class NodeAgentTest {
 
         story.node(1).startContainerdAnew();
         story.node(1).startKubeletAnew();
-        story.until("the group emits the WithoutVotes event", () -> story.kubectl("get", "events").contains("WithoutVotes"));
+        story.until("the group emits the WithoutVotes event",
+                () -> story.kubectl("get", "events").contains("WithoutVotes"));
         story.hasGoneOn(before);
     }
 

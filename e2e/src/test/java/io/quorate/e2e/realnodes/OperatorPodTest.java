@@ -36,7 +36,8 @@ class OperatorPodTest {
     @Test
     void the_operator_runs_as_two_restricted_pods_and_fails_a_group_over(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
-        assumeTrue(Files.exists(OperatorImage.FILES), "The image has not been built: run mvn -DskipTests -pl dist -am package");
+        assumeTrue(Files.exists(OperatorImage.FILES),
+                "The image has not been built: run mvn -DskipTests -pl dist -am package");
         try (var cluster = RealCluster.plain(dir.resolve("plane"))) {
             cluster.load(programs -> OperatorImage.build(programs, dir));
             var plane = cluster.plane();
@@ -69,9 +70,11 @@ class OperatorPodTest {
      */
     @ParameterizedTest(name = "agent.hold: {0}, the leading operator is lost: {1}")
     @CsvSource({"8s, true, 30", "3s, false, 16"})
-    void a_group_fails_over_from_a_dead_node_in_time_without_fencing(String hold, boolean leaderIsLost, int limitSeconds,
+    void a_group_fails_over_from_a_dead_node_in_time_without_fencing(String hold, boolean leaderIsLost,
+            int limitSeconds,
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
-        assumeTrue(Files.exists(OperatorImage.FILES), "The image has not been built: run mvn -DskipTests -pl dist -am package");
+        assumeTrue(Files.exists(OperatorImage.FILES),
+                "The image has not been built: run mvn -DskipTests -pl dist -am package");
         try (var cluster = RealCluster.plain(dir.resolve("plane")); var _ = agentsService(cluster)) {
             cluster.load(programs -> OperatorImage.build(programs, dir));
             var plane = cluster.plane();

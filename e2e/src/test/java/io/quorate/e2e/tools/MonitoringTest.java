@@ -49,7 +49,8 @@ class MonitoringTest {
     }
 
     @Test
-    void the_prometheus_rule_matches_the_rules_file_and_links_to_the_configured_runbook(ControlPlane plane) throws IOException {
+    void the_prometheus_rule_matches_the_rules_file_and_links_to_the_configured_runbook(ControlPlane plane)
+            throws IOException {
         var objects = render(plane, "--set", "monitoring.enabled=true,monitoring.runbook=https://wiki/quorate");
 
         var file = Files.readString(CHART.resolve("monitoring/rules.yaml"));
