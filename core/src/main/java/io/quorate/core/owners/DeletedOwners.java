@@ -8,48 +8,56 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Owners without a Node object. A machine that is off comes back by itself; one that was replaced under another name does not. */
+/**
+ * Reports owners whose Node object has been deleted. A machine that was only powered off registers again by itself. One
+ * that was replaced under another name does not, so the user must edit {@code spec.nodes}.
+ */
 public final class DeletedOwners {
 
-    /** Who deletes a Node object may have it registered anew. */
-    private static final Duration FOR_GOOD = Duration.ofMinutes(5);
+    /**
+     * How long a Node must be missing before it counts as deleted. Users also delete a Node to have it register again.
+     */
+    private static final Duration DELETION_GRACE = Duration.ofMinutes(5);
 
     private DeletedOwners() {}
 
-    private static List<String> names(Situation s) {
-        return Lists.filter(s.declared().nodes(), n -> gone(s, s.state().node(n)));
+    private static List<String> deletedOwners(Situation s) {
+        return Lists.filter(s.declared().nodes(), n -> isDeleted(s, s.state().node(n)));
     }
 
-    private static boolean gone(Situation s, ObservedNode node) {
+    private static boolean isDeleted(Situation s, ObservedNode node) {
         if (node.exists()) {
             return false;
         }
         var since = node.record().filter(r -> r.recovery() == NodeRecord.Recovery.DOWN).map(NodeRecord::since)
                 .orElse(s.record().since());
-        return !since.plus(FOR_GOOD).isAfter(s.state().now());
+        return !since.plus(DELETION_GRACE).isAfter(s.state().now());
     }
 
-    /** What to do about them, if there are any. */
+    /** Returns the advice for the user, or empty if no owner is deleted. */
     public static Optional<String> remedy(Situation s) {
-        var gone = names(s);
-        return gone.isEmpty()
+        var deleted = deletedOwners(s);
+        return deleted.isEmpty()
                 ? Optional.empty()
-                : Optional.of("spec.nodes lists " + String.join(" and ", gone) + (gone.size() == 1
+                : Optional.of("spec.nodes lists " + String.join(" and ", deleted) + (deleted.size() == 1
                         ? ", which does not exist. Replace it with an existing node."
                         : ", which do not exist. Replace them with existing nodes."));
     }
 
-    /** The same where the group cannot run before: were all others online, it would still have no quorum. */
+    /**
+     * Returns the advice with a {@code kubectl} command if the group could not reach quorum even with all remaining
+     * owners online.
+     */
     public static Optional<String> remedyIfQuorumImpossible(Situation s) {
         if (!s.quorum().no()) {
             return Optional.empty();
         }
-        var gone = names(s);
-        return gone.isEmpty() || !Quorum.of(s.state(), s.declared().nodes(), n -> !gone.contains(n)).no()
+        var deleted = deletedOwners(s);
+        return deleted.isEmpty() || !Quorum.of(s.state(), s.declared().nodes(), n -> !deleted.contains(n)).no()
                 ? Optional.empty()
                 : remedy(s).map(r -> r + " Run `kubectl -n " + s.declared().namespace() + " patch rg "
                         + s.declared().name() + " --type=merge -p '{\"spec\":{\"nodes\":["
-                        + s.declared().nodes().stream().map(n -> "\"" + (gone.contains(n) ? "NODE" : n) + "\"")
+                        + s.declared().nodes().stream().map(n -> "\"" + (deleted.contains(n) ? "NODE" : n) + "\"")
                                 .collect(Collectors.joining(","))
                         + "]}}'` with a node name in place of each NODE.");
     }

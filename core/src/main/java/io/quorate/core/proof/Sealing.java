@@ -7,21 +7,28 @@ import io.quorate.core.state.ObservedPod;
 import io.quorate.core.step.Step;
 import java.util.List;
 
-/** Has the nodes of a group promise that nobody runs it any more under an epoch: then what ran under it is halted for good. */
+/**
+ * The rule that asks a group's voters to seal the epoch of an instance on a lost node. Once they have, that node can
+ * never get the quorum lease for the epoch again, so the instance's cgroup stays frozen. This yields the evidence
+ * {@code SelfFenced}.
+ */
 public final class Sealing {
 
     private Sealing() {}
 
     public static List<Step> steps(Situation s) {
-        var doubtful = Lists.filter(s.record().unsettled(), i -> needed(s, i));
-        return doubtful.isEmpty() || s.state().surroundings().testimony().sealRequested()
+        var unproven = Lists.filter(s.record().unsettled(), i -> needsSeal(s, i));
+        return unproven.isEmpty() || s.state().surroundings().testimony().sealRequested()
                 ? List.of()
                 : List.of(new Step.AskSeal(s.state().surroundings().testimony().sealableConfig().orElseThrow(),
-                        Remedies.names(doubtful) + " no longer had enough votes"));
+                        Remedies.names(unproven) + " no longer had enough votes"));
     }
 
-    /** Once it is deleted, and its node can't say that it has stopped. */
-    private static boolean needed(Situation s, Instance instance) {
+    /**
+     * Returns whether the pod is deleted, its node is lost and cannot confirm the stop, and a seal is possible but not
+     * yet complete.
+     */
+    private static boolean needsSeal(Situation s, Instance instance) {
         return s.lost(instance.node()) && s.pod(instance).map(ObservedPod::deleted).orElse(true)
                 && s.sealable(instance) && !s.halted(instance);
     }

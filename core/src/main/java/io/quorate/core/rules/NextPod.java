@@ -14,16 +14,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The next pod of a workload, which is to come and does not: what keeps it, and that its controller tries again soon. */
+/**
+ * Handles a workload whose next pod does not appear. It reports the cause, and makes the workload's controller retry
+ * soon if the API server rejected the pod.
+ */
 public final class NextPod {
 
     public static final String REFUSED = "PodRefused";
-    /** A webhook that is being moved is back by then, and its caller has tried again. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    /** By themselves controllers try again ever more seldom, at last every quarter of an hour; only a Job's each minute. */
-    private static final Duration AGAIN = Duration.ofSeconds(10);
-    /** Whoever has put a finalizer on a pod has had its time by then. */
-    private static final Duration KEPT = Duration.ofMinutes(5);
+    /**
+     * A rejection is reported only after this long, which lets a restarting webhook return and the controller retry.
+     */
+    private static final Duration REJECTION_GRACE = Duration.ofSeconds(10);
+    /**
+     * How often Quorate makes a controller retry. On their own, controllers back off to about 15 minutes. Jobs are left
+     * alone, because their backoff ends at one minute.
+     */
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
+    /** How long another controller's finalizer may keep a stopped pod before the group is reported as stuck. */
+    private static final Duration FINALIZER_GRACE = Duration.ofMinutes(5);
 
     private NextPod() {}
 
@@ -32,53 +40,55 @@ public final class NextPod {
             return List.of();
         }
         for (var resource : s.declared().workloads()) {
-            if (s.state().workload(resource.name()) instanceof Workload.Refused next && sleeps(s, next)) {
+            if (s.state().workload(resource.name()) instanceof Workload.Refused next && isRetryDue(s, next)) {
                 return List.of(new Step.WakeWorkload(next.workload(), "the API server rejected its next pod"));
             }
         }
         return List.of();
     }
 
-    private static boolean sleeps(Situation s, Workload.Refused next) {
+    private static boolean isRetryDue(Situation s, Workload.Refused next) {
         return !next.workload().kind().equals(Workload.JOB)
-                && Duration.between(next.woken(), s.state().now()).abs().compareTo(AGAIN) >= 0;
+                && Duration.between(next.woken(), s.state().now()).abs().compareTo(RETRY_INTERVAL) >= 0;
     }
 
-    /** Why there is none yet. */
-    static Refusal awaited(Situation s, String what, Resource resource, Workload.Valid workload) {
-        var kept = kept(s, resource).stream()
+    /** Explains that the group waits for the next pod, and names any finalizers that keep the previous one. */
+    static Refusal awaited(Situation s, String action, Resource resource, Workload.Valid workload) {
+        var kept = keptPods(s, resource).stream()
                 .map(p -> " " + p.name() + " has stopped, but its Pod object is kept by the finalizer "
                         + String.join(", ", p.awaited()) + ". Make sure that the finalizer is removed.")
                 .sorted().collect(Collectors.joining());
-        return Refusal.passing(what, "Waiting", waiting(workload) + kept);
+        return Refusal.passing(action, "Waiting", waiting(workload) + kept);
     }
 
-    private static List<ObservedPod> kept(Situation s, Resource resource) {
+    private static List<ObservedPod> keptPods(Situation s, Resource resource) {
         return Lists.filter(s.state().pods(),
                 p -> p.resource().equals(resource.name()) && p.deleted() && !p.held() && !p.awaited().isEmpty());
     }
 
-    /** The same where the API server takes none. */
-    static Refusal refused(Situation s, String what, Workload.Refused next) {
-        var until = next.since().plus(PATIENCE);
+    /** Explains that the API server rejects the next pod, once the grace period has passed. */
+    static Refusal refused(Situation s, String action, Workload.Refused next) {
+        var until = next.since().plus(REJECTION_GRACE);
         return until.isAfter(s.state().now())
-                ? Refusal.until(what, "Waiting", waiting(next.workload()), until)
-                : Refusal.of(what, REFUSED, "The API server rejects the next pod of " + words(next.workload())
+                ? Refusal.until(action, "Waiting", waiting(next.workload()), until)
+                : Refusal.of(action, REFUSED, "The API server rejects the next pod of " + describe(next.workload())
                         + Sentences.detail(next.why()) + ". Fix the cause; the pod is then created automatically.");
     }
 
     private static String waiting(Workload.Valid workload) {
-        return "The group is waiting for " + words(workload) + " to create its next pod.";
+        return "The group is waiting for " + describe(workload) + " to create its next pod.";
     }
 
-    private static String words(Workload.Valid workload) { return workload.kind() + " " + workload.name(); }
+    private static String describe(Workload.Valid workload) { return workload.kind() + " " + workload.name(); }
 
-    /** A part of the group that cannot start before somebody sees to it. */
+    /** Returns the reason why one of the group's workloads cannot start until a user intervenes, if there is one. */
     public static Optional<Refusal> stuck(Situation s) {
         for (var resource : s.declared().workloads()) {
-            var why = s.record().unsettled(resource.name()).isEmpty() ? stuck(s, resource) : Optional.<Refusal>empty();
-            if (why.isPresent()) {
-                return why;
+            var blocker = s.record().unsettled(resource.name()).isEmpty()
+                    ? stuck(s, resource)
+                    : Optional.<Refusal>empty();
+            if (blocker.isPresent()) {
+                return blocker;
             }
         }
         return Optional.empty();
@@ -89,8 +99,8 @@ public final class NextPod {
             case Workload.Refused _ -> StartBlockers.blocked(s, resource).filter(b -> b.reason().equals(REFUSED));
             case Workload.Failed failed -> StartBlockers.blocked(s, resource)
                     .filter(b -> !failed.again() && b.reason().equals("NothingToRun"));
-            case Workload.Valid next -> Lists.find(kept(s, resource),
-                    p -> !p.deletedAt().orElseThrow().plus(KEPT).isAfter(s.state().now()))
+            case Workload.Valid next -> Lists.find(keptPods(s, resource),
+                    p -> !p.deletedAt().orElseThrow().plus(FINALIZER_GRACE).isAfter(s.state().now()))
                     .filter(_ -> StartBlockers.candidates(s, resource).isEmpty())
                     .map(_ -> Refusal.of("Start", "PodKept", awaited(s, "Start", resource, next).message()));
             case Workload.None _,Workload.Idle _,Workload.Done _,Workload.Invalid _ -> Optional.empty();

@@ -12,28 +12,30 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Writes down what is halted once a group has lost its votes. Before nodes are told to do without votes, that is written, too: then no
- * operator believes any more that they halt anything. Under the same epoch votes never count again.
+ * Keeps the {@link VotingRecord} in a group's record up to date with the pods that the active node's agent guards. A
+ * withdrawal of votes is recorded before the agents are told, so that no operator still relies on self-fencing when it
+ * ends. A withdrawal is final for its epoch.
  */
 final class VotingRecordUpdates {
 
     private VotingRecordUpdates() {}
 
     static GroupRecord next(Situation s, GroupRecord record) {
-        var testimony = s.state().surroundings().testimony();
-        if (testimony.equals(AgentObservations.NONE)) {
+        var observations = s.state().surroundings().testimony();
+        if (observations.equals(AgentObservations.NONE)) {
             return record;
         }
-        var before = record.mandate().filter(m -> m.epoch() == record.epoch());
+        var recorded = record.mandate().filter(voting -> voting.epoch() == record.epoch());
         var claimed = record.claim().filter(c -> c.epoch() == record.epoch()).isPresent();
-        if (!claimed || before.filter(VotingRecord::isWithdrawn).isPresent()) {
+        if (!claimed || recorded.filter(VotingRecord::isWithdrawn).isPresent()) {
             return record;
         }
-        if (testimony.withdrawal().isPresent()
-                || before.filter(m -> m.pods().stream().anyMatch(testimony.unguardedPods()::contains)).isPresent()) {
+        if (observations.withdrawal().isPresent()
+                || recorded.filter(voting -> voting.pods().stream().anyMatch(observations.unguardedPods()::contains))
+                        .isPresent()) {
             return record.under(VotingRecord.withdrawn(record.epoch()));
         }
-        return testimony.guarded().filter(g -> g.epoch() == record.epoch()).map(g -> guarded(record, before
+        return observations.guarded().filter(g -> g.epoch() == record.epoch()).map(g -> withGuardedPods(record, recorded
                 .filter(b -> b.config().equals(g.config())).map(VotingRecord::pods).orElse(Set.of()), g))
                 .orElse(record);
     }
@@ -41,13 +43,13 @@ final class VotingRecordUpdates {
     static Step writeStep(Situation s, GroupRecord next) {
         return next.mandate().filter(VotingRecord::isWithdrawn).isPresent()
                 ? new Step.WriteRecord(next, Change.WithoutVotes, "The group now runs without self-fencing because "
-                        + s.state().surroundings().testimony().withdrawal().map(VotingRecordUpdates::words)
+                        + s.state().surroundings().testimony().withdrawal().map(VotingRecordUpdates::describe)
                                 .orElse("the agent on its node no longer guards its pods."))
                 : new Step.WriteRecord(next, Change.Votes,
                         "Self-fencing is active: the agent stops the group's pods if their node loses its votes.");
     }
 
-    private static String words(AgentObservations.Withdrawal why) {
+    private static String describe(AgentObservations.Withdrawal why) {
         return switch (why) {
             case LEAVING -> "the chart value agent.leaving is set.";
             case PEERS_UNREACHABLE ->
@@ -57,14 +59,14 @@ final class VotingRecordUpdates {
         };
     }
 
-    /** What has ended meanwhile is no reason to write. */
-    private static GroupRecord guarded(GroupRecord record, Set<String> known, VotingRecord guards) {
-        var here = record.unsettled().stream().map(Instance::podUid).collect(Collectors.toSet());
-        var pods = new HashSet<>(known);
-        pods.addAll(guards.pods());
-        pods.retainAll(here);
-        return known.containsAll(pods)
+    /** Adds newly guarded pods. Pods that have stopped are dropped too, but do not cause a write on their own. */
+    private static GroupRecord withGuardedPods(GroupRecord record, Set<String> recordedPods, VotingRecord reported) {
+        var unsettledPods = record.unsettled().stream().map(Instance::podUid).collect(Collectors.toSet());
+        var pods = new HashSet<>(recordedPods);
+        pods.addAll(reported.pods());
+        pods.retainAll(unsettledPods);
+        return recordedPods.containsAll(pods)
                 ? record
-                : record.under(new VotingRecord(guards.epoch(), guards.config(), pods));
+                : record.under(new VotingRecord(reported.epoch(), reported.config(), pods));
     }
 }
