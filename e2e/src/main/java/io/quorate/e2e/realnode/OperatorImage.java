@@ -25,16 +25,21 @@ public final class OperatorImage {
 
     /** Writes the image to the directory as a tar archive that containerd can import, and returns its path. */
     public static Path build(NodePrograms programs, Path dir) {
+        return build(programs, dir, FILES, TAG);
+    }
+
+    /** The same for the files of another version, under another tag. */
+    public static Path build(NodePrograms programs, Path dir, Path files, String tag) {
         var root = dir.resolve("root");
         var image = dir.resolve("image.tar");
-        var runtime = FILES.resolve("runtime");
+        var runtime = files.resolve("runtime");
         try {
             Files.createDirectories(root);
-            run("cp", "-a", FILES.toString(), root.resolve("quorate").toString());
+            run("cp", "-a", files.toString(), root.resolve("quorate").toString());
             for (var library : sharedLibraries(runtime.resolve("bin/java"), runtime.resolve("lib/server/libjvm.so"))) {
                 run("cp", "-L", "--parents", library, root.toString());
             }
-            run(programs.node().toString(), "image-of", REPOSITORY + ":" + TAG, image.toString(), root.toString(),
+            run(programs.node().toString(), "image-of", REPOSITORY + ":" + tag, image.toString(), root.toString(),
                     "{\"Entrypoint\": %s, \"User\": \"%s\"}".formatted(dockerfileArgument("ENTRYPOINT"),
                             dockerfileArgument("USER")));
             return image;

@@ -6,21 +6,18 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.demo.ThreeRealNodes;
 import io.quorate.e2e.fixture.Cluster;
-import io.quorate.e2e.fixture.Line;
 import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.realnode.AgentsService;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.RealCluster;
 import io.quorate.e2e.fixture.realnode.Story;
 import io.quorate.e2e.realnode.OperatorImage;
 import io.quorate.sampling.Area;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -75,7 +72,7 @@ class OperatorPodTest {
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
         assumeTrue(Files.exists(OperatorImage.FILES),
                 "The image has not been built: run mvn -DskipTests -pl dist -am package");
-        try (var cluster = RealCluster.plain(dir.resolve("plane")); var _ = agentsService(cluster)) {
+        try (var cluster = RealCluster.plain(dir.resolve("plane")); var _ = AgentsService.open(cluster)) {
             cluster.load(programs -> OperatorImage.build(programs, dir));
             var plane = cluster.plane();
             plane.kubectl("create", "namespace", Cluster.INSTALLED);
@@ -114,22 +111,5 @@ class OperatorPodTest {
                 "jsonpath={.spec.holderIdentity}").replaceFirst("_.*", "");
         var first = plane.kubectl("-n", Cluster.INSTALLED, "get", "pod", leader, "-o", "jsonpath={.spec.nodeName}");
         return Stream.concat(Stream.of(first), ThreeRealNodes.NODES.stream().filter(n -> !n.equals(first))).toList();
-    }
-
-    /**
-     * Replaces the agents' Service, because the nodes have neither kube-proxy nor DNS. Each node resolves the name
-     * through /etc/hosts, and a TCP proxy distributes the connections over the operators in turn.
-     */
-    private static Line agentsService(RealCluster cluster) {
-        var address = cluster.service();
-        IntStream.rangeClosed(1, 3).forEach(
-                i -> cluster.node(i).knows("quorate-agents." + Cluster.INSTALLED + ".svc", address));
-        var connections = new AtomicInteger();
-        return new Line(new InetSocketAddress(address, 443), () -> {
-            var operators = cluster.plane().client().pods().inNamespace(Cluster.INSTALLED)
-                    .withLabel("app.kubernetes.io/component", "operator").list().getItems();
-            var next = operators.get(connections.getAndIncrement() % operators.size());
-            return new InetSocketAddress(next.getStatus().getPodIP(), 8443);
-        });
     }
 }

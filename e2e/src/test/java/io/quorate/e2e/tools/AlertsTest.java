@@ -13,7 +13,7 @@ import io.quorate.e2e.fixture.Metrics;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.OperatorSetup;
 import io.quorate.e2e.fixture.Prometheus;
-import io.quorate.e2e.fixture.PrometheusPrebuild;
+import io.quorate.e2e.fixture.Prebuild;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.process.Ports;
 import java.io.IOException;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the chart's alert rules and dashboard with a real Prometheus. */
 @OnCluster
-@Tag(PrometheusPrebuild.TAG)
+@Tag(Prebuild.PROMETHEUS)
 class AlertsTest {
 
     private static final Path CHART = Path.of("../charts/quorate/monitoring");

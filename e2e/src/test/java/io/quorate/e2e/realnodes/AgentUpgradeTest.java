@@ -1,0 +1,128 @@
+package io.quorate.e2e.realnodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.quorate.e2e.cluster.ControlPlane;
+import io.quorate.e2e.fixture.Cluster;
+import io.quorate.e2e.fixture.Prebuild;
+import io.quorate.e2e.fixture.ReleasedOperator;
+import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.realnode.AgentsService;
+import io.quorate.e2e.fixture.realnode.OnRealNodes;
+import io.quorate.e2e.fixture.realnode.RealCluster;
+import io.quorate.e2e.fixture.realnode.Story;
+import io.quorate.e2e.process.Command;
+import io.quorate.e2e.realnode.OperatorImage;
+import io.quorate.sampling.Area;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Upgrades the released operator and agents with Helm while a group runs by their votes, and rolls them back. */
+@OnRealNodes
+@Tag(Prebuild.RELEASED_IMAGE)
+@Sampled(affectedBy = {Area.AGENT, Area.RECORDS}, limit = 1)
+class AgentUpgradeTest {
+
+    private static final String CHART = "../charts/quorate";
+    private static final String OLD = "released";
+    private static final String NEW = OperatorImage.TAG;
+
+    private ControlPlane plane;
+
+    @Test
+    void old_and_new_agents_vote_together_during_an_upgrade_and_after_a_rollback(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) throws IOException {
+        assumeTrue(Files.exists(OperatorImage.FILES),
+                "The image has not been built: run mvn -DskipTests -pl dist -am package");
+        var oldChart = ReleasedOperator.chart(ReleasedOperator.WITH_AGENTS, dir);
+        var oldFiles = ReleasedOperator.imageFiles(ReleasedOperator.WITH_AGENTS);
+        try (var cluster = RealCluster.plain(dir.resolve("plane")); var _ = AgentsService.open(cluster)) {
+            plane = cluster.plane();
+            cluster.load(programs -> OperatorImage.build(programs, dir.resolve("old"), oldFiles, OLD));
+            cluster.load(programs -> OperatorImage.build(programs, dir.resolve("new")));
+            helm("install", "quorate", oldChart.toString(), "--create-namespace", "--wait", "--set",
+                    "operator.image.repository=" + OperatorImage.REPOSITORY + ",operator.image.tag=" + OLD);
+            try (var story = new Story(cluster, "shop")) {
+                var first = story.begins();
+                awaitSelfFencing(story);
+
+                // A new agent takes over the old one's files, and holds the group by the votes of old agents.
+                upgrade(chartThatKeepsAgentPods(dir).toString());
+                kubectl("rollout", "status", "deployment/quorate", "--timeout=180s");
+                kubectl("delete", "pod", "-l", "app.kubernetes.io/component=agent", "--field-selector",
+                        "spec.nodeName=n1");
+                story.until("only n1 has the new agent", () -> agentTags().equals(List.of(NEW, OLD, OLD)));
+                story.hasGoneOn(first);
+                story.awaitVotes();
+
+                // Old agents seal the epoch for the new operator, and the new agent self-fences.
+                story.node(1).linkDown();
+                story.awaitActiveByVotes(2);
+                var second = story.writes().last();
+                story.node(1).linkUp();
+                story.node(1).awaitReady();
+
+                upgrade(CHART);
+                awaitAgents(story, NEW);
+                story.hasGoneOn(second);
+
+                helm("rollback", "quorate", "1");
+                awaitAgents(story, OLD);
+                story.hasGoneOn(second);
+                awaitSelfFencing(story);
+                story.node(2).linkDown();
+                story.awaitAnother(second);
+                assertThat(story.evidence()).isEqualTo("SelfFenced");
+            }
+        }
+    }
+
+    /** The group has no fencing method, so only the agents' votes can make it ready to fail over. */
+    private static void awaitSelfFencing(Story story) {
+        story.awaitReason("ReadyToFailOver", "SuccessorReady");
+    }
+
+    private void awaitAgents(Story story, String tag) {
+        kubectl("rollout", "status", "daemonset/quorate-agent", "--timeout=300s");
+        kubectl("rollout", "status", "deployment/quorate", "--timeout=180s");
+        story.until("all agents run image " + tag, () -> agentTags().equals(List.of(tag, tag, tag)));
+    }
+
+    /** The image tags of the running agent pods, in the order of their nodes. */
+    private List<String> agentTags() {
+        return kubectl("get", "pod", "-l", "app.kubernetes.io/component=agent", "--field-selector",
+                "status.phase=Running", "--sort-by=.spec.nodeName", "-o",
+                "jsonpath={range .items[*]}{.spec.containers[0].image}{'\\n'}{end}").lines()
+                .map(image -> image.substring(image.lastIndexOf(':') + 1)).toList();
+    }
+
+    /** Today's chart with the update strategy OnDelete, which holds a rollout of the agents at any step. */
+    private static Path chartThatKeepsAgentPods(Path dir) throws IOException {
+        var chart = dir.resolve("chart");
+        Command.run(List.of("cp", "-r", CHART, chart.toString()), Map.of());
+        var agent = chart.resolve("templates/agent.yaml");
+        Files.writeString(agent, Files.readString(agent).replaceFirst("rollingUpdate: .*", "type: OnDelete"));
+        return chart;
+    }
+
+    private void upgrade(String chart) {
+        helm("upgrade", "quorate", chart, "--reset-then-reuse-values", "--set-string", "operator.image.tag=" + NEW);
+    }
+
+    private void helm(String... arguments) { plane.helm(inReleaseNamespace(arguments)); }
+
+    private String kubectl(String... arguments) { return plane.kubectl(inReleaseNamespace(arguments)); }
+
+    private static String[] inReleaseNamespace(String... arguments) {
+        return Stream.concat(Stream.of(arguments), Stream.of("--namespace", Cluster.INSTALLED)).toArray(String[]::new);
+    }
+}
