@@ -186,7 +186,9 @@ public final class AgentRegistry implements Agents {
                 .forEach(g -> trackConnectivity(node, g, before != null && before.heldLease(g)));
         request.groups().stream().filter(SyncRequest.GroupState::hasFreeVote).flatMap(g -> staleFreeVoters(g.uid()))
                 .forEach(v -> slot(v.node()).wake());
-        return request.groups().stream().map(g -> groups.get(g.uid())).filter(Objects::nonNull)
+        // The agent's availability also concerns those groups of its node for which it has no assignment yet.
+        return Stream.concat(request.groups().stream().map(SyncRequest.GroupState::uid),
+                groupsByNode.getOrDefault(node, Set.of()).stream()).distinct().map(groups::get).filter(Objects::nonNull)
                 .filter(this::hasNewObservations).map(TrackedGroup::declared).toList();
     }
 
@@ -222,8 +224,7 @@ public final class AgentRegistry implements Agents {
         var uid = group.declared().uid();
         var before = lastObservations.getOrDefault(uid, AgentObservations.NONE);
         var current = observe(uid, group.record());
-        var running = group.record().held().isPresent();
-        return !current.reconcileTriggers(running).equals(before.reconcileTriggers(running));
+        return !current.reconcileTriggers().equals(before.reconcileTriggers());
     }
 
     /** Returns whether the report comes from the group's active node and concerns the current epoch. */

@@ -224,6 +224,29 @@ class AgentRegistryTest {
         assertThat(observe(AssignmentPlannerTest.RUNNING).unavailableAgents()).isEmpty();
     }
 
+    /** A new leader plans a running group before all agents have found it, and reports the missing ones in the status. */
+    @Test
+    void running_group_is_reconciled_when_its_missing_agent_syncs() {
+        Stream.of(1, 2).forEach(this::sync);
+        reconcile(AssignmentPlannerTest.RUNNING);
+        assertThat(observe(AssignmentPlannerTest.RUNNING).unavailableAgents()).containsOnlyKeys("w3");
+
+        assertThat(sync(3, List.of())).extracting(Declaration::uid).containsExactly(GROUP);
+    }
+
+    @Test
+    void running_group_is_reconciled_when_one_of_its_agents_stops_syncing() {
+        Stream.of(1, 2, 3).forEach(this::sync);
+        reconcile(AssignmentPlannerTest.RUNNING);
+        assertThat(observe(AssignmentPlannerTest.RUNNING).unavailableAgents()).isEmpty();
+
+        now = now.plusSeconds(20);
+        sync(1);
+        assertThat(sync(2, List.of(voterState(false, 0)))).isEmpty();
+        now = now.plusSeconds(20);
+        assertThat(sync(2, List.of(voterState(false, 0)))).extracting(Declaration::uid).containsExactly(GROUP);
+    }
+
     /** For example, the UDP port was opened, or {@code agent.leaving} was unset. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
@@ -279,6 +302,7 @@ class AgentRegistryTest {
     void newly_guarded_pods_trigger_one_reconciliation() {
         Stream.of(1, 2, 3).forEach(this::sync);
         reconcile(AssignmentPlannerTest.RUNNING);
+        observe(AssignmentPlannerTest.RUNNING);
 
         assertThat(sync(2, List.of(holderState(true, "db-0")))).as("w2 is not the active node").isEmpty();
         assertThat(sync(1, List.of(holderState(true, "db-0")))).extracting(Declaration::uid).containsExactly(GROUP);

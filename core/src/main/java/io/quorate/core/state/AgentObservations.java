@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The voting state of a group, summarized from the latest reports of the agents on its nodes. The planner reads it from
@@ -58,17 +57,11 @@ public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded,
                 sealRequested, sealedConfig);
     }
 
-    /**
-     * Returns a copy with only the parts whose change requires a reconciliation. A running group does not wait for
-     * agents, so only the errors that agents report matter to it, and not whether they sync.
-     */
-    public AgentObservations reconcileTriggers(boolean running) {
-        var relevant = unavailableAgents.entrySet().stream().filter(a -> !running || !a.getValue().isEmpty())
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    /** These observations without the duration that grows by itself. Any other change triggers a reconciliation. */
+    public AgentObservations reconcileTriggers() {
         return new AgentObservations(newerEpoch, guarded, unguardedPods, withdrawal, votersOutdated, isolatedNodes,
-                relevant,
-                !running && allAgentsAvailable, podHasAgentVolume,
-                sealableConfig, Duration.ZERO, sealRequested, sealedConfig);
+                unavailableAgents, allAgentsAvailable, podHasAgentVolume, sealableConfig, Duration.ZERO, sealRequested,
+                sealedConfig);
     }
 
     public AgentObservations {
