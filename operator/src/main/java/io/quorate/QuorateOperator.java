@@ -38,8 +38,8 @@ import io.quorate.record.GroupRecords;
 import io.quorate.record.NodeRecords;
 import io.quorate.report.Events;
 import io.quorate.report.Reporter;
+import io.quorate.watch.EventSources;
 import io.quorate.watch.InformerStores;
-import io.quorate.watch.Wakeups;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class QuorateOperator implements AutoCloseable {
     private final ThreadPoolExecutor storyteller = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(10_000), Thread.ofPlatform().daemon().name("events").factory(),
             new ThreadPoolExecutor.CallerRunsPolicy());
-    private final Wakeups wakeups;
+    private final EventSources eventSources;
     private final Heartbeats heartbeats;
     private final SharedReads reads;
     /** The lead is lost, a kind of object cannot be listened to any more, or it was closed. */
@@ -99,15 +99,15 @@ public final class QuorateOperator implements AutoCloseable {
         var api = new KubernetesApi(client, settings.namespace());
         heartbeats = new Heartbeats(System::nanoTime, settings.nodeDownAfter(), settings.massSilenceDelay());
         var events = new Events(api, clock, storyteller);
-        wakeups = new Wakeups(client, settings, heartbeats, events,
+        eventSources = new EventSources(client, settings, heartbeats, events,
                 new ClusterRecords(api, settings.namespace(), clock));
-        this.agents = agents.map(b -> new AgentCoordinator(b, wakeups, api));
+        this.agents = agents.map(b -> new AgentCoordinator(b, eventSources, api));
         var said = agents.map(Agents.class::cast).orElse(Agents.NONE);
-        reads = new SharedReads(api, wakeups::told, System::nanoTime);
+        reads = new SharedReads(api, eventSources::cache, System::nanoTime);
         var groupRecords = new GroupRecords(api, clock);
         var nodeRecords = new NodeRecords(api, settings.namespace());
         var observer = new Observer(api, clock, heartbeats, groupRecords, nodeRecords, settings.kubelets(),
-                settings.nodeDownAfter(), wakeups::relocated, wakeups::remediation, said);
+                settings.nodeDownAfter(), eventSources::hasRelocations, eventSources::remediation, said);
         var reporter = new Reporter(api, clock, events);
         operator = new Operator(overrider -> {
             overrider.withKubernetesClient(client).withCloseClientOnStop(false)
@@ -126,18 +126,18 @@ public final class QuorateOperator implements AutoCloseable {
         });
         var fencing = new FenceActor(api, settings.namespace(), heartbeats::silent);
         var fences = new NodeFenceReconciler(api, new FenceReading(api, clock, heartbeats, settings.nodeDownAfter(),
-                new BrakeReading(settings.fenceShare(), wakeups::nodes)), fencing, events, clock,
-                settings.namespace(), wakeups::told);
+                new BrakeReading(settings.fenceShare(), eventSources::nodes)), fencing, events, clock,
+                settings.namespace(), eventSources::cache);
         var reconciler = new GroupReconciler(
                 new GroupEvaluator(reads, observer, reporter, System::nanoTime, heartbeats::sighted,
                         new Semaphore(LOOKS, true)),
                 new Actor(api, groupRecords, nodeRecords, settings.namespace(), clock, said),
-                reporter, events, wakeups, fences, api::release, agents);
+                reporter, events, eventSources, fences, api::release, agents);
         operator.register(fences);
         operator.register(new FencingMethodReconciler(api, fencing, events, clock, settings.namespace(),
-                wakeups::nodes, wakeups::selection));
+                eventSources::nodes, eventSources::forFencingMethods));
         operator.register(reconciler, overrider -> watched(overrider, settings));
-        operator.register(new RelocationReconciler(api, reporter, events, clock),
+        operator.register(new RelocationReconciler(api, reporter, events, clock, eventSources.forRelocations()),
                 overrider -> watched(overrider, settings));
     }
 
@@ -148,7 +148,7 @@ public final class QuorateOperator implements AutoCloseable {
 
     private static <R extends HasMetadata> void watched(ControllerConfigurationOverrider<R> controller,
             Settings settings) {
-        controller.withItemStore(InformerStores.store(settings)).withInformerListLimit(InformerStores.PAGE);
+        controller.withItemStore(InformerStores.trimming(settings)).withInformerListLimit(InformerStores.PAGE_SIZE);
         if (!settings.watched().isEmpty()) {
             controller.settingNamespaces(settings.watched());
         }
@@ -162,7 +162,7 @@ public final class QuorateOperator implements AutoCloseable {
     /** An informer that meets what it cannot read ends for good, and all else would look fine. */
     private void deaf(SharedIndexInformer<?> informer, Throwable why) {
         if (why != null) {
-            LOG.error("the watch of {} has ended, and the operator starts again: {}", informer, why.getMessage());
+            LOG.error("The informer {} has stopped, so the operator restarts its controllers: {}", informer, why.getMessage());
             ended.countDown();
         }
     }
@@ -174,7 +174,7 @@ public final class QuorateOperator implements AutoCloseable {
 
     /** Whether it still asks: an API server that does not answer is no reason to begin anew. */
     public boolean healthy() {
-        return wakeups.sinceAsked().compareTo(LATELY) < 0;
+        return eventSources.sinceLastProbe().compareTo(LATELY) < 0;
     }
 
     /** Whether it looks after groups, and does not only stand by. */
@@ -184,13 +184,13 @@ public final class QuorateOperator implements AutoCloseable {
 
     /** All that it looks after, as last heard; none while it stands by. */
     List<ResourceGroup> groups() {
-        return leads() ? wakeups.groups() : List.of();
+        return leads() ? eventSources.groups() : List.of();
     }
 
     /** Those that it could have nodes fenced with, as last heard; none while it stands by. */
     List<FencingMethod> fencingMethods() {
         return leads()
-                ? wakeups.fencingMethods().stream().filter(m -> OperatorScope.isManagedBy(namespace, m)).toList()
+                ? eventSources.fencingMethods().stream().filter(m -> OperatorScope.isManagedBy(namespace, m)).toList()
                 : List.of();
     }
 
@@ -210,7 +210,7 @@ public final class QuorateOperator implements AutoCloseable {
      * @throws RuntimeException if the API server cannot be reached, with leader election; close it then
      */
     public void start() {
-        wakeups.tellRecords(reads);
+        eventSources.watchNodeRecords(reads);
         lease.ifPresent(LeaderLeaseMonitor::start);
         try {
             operator.start();
@@ -220,7 +220,7 @@ public final class QuorateOperator implements AutoCloseable {
                     .forEach(c -> stopListening(((Controller<?>) c).getEventSourceManager()));
             throw e;
         }
-        wakeups.start();
+        eventSources.start();
         started = true;
     }
 
@@ -240,7 +240,7 @@ public final class QuorateOperator implements AutoCloseable {
         ended.countDown();
         lease.ifPresent(LeaderLeaseMonitor::close);
         // What it is told of until the end, it hands on to these.
-        try (wakeups) {
+        try (eventSources) {
             operator.stop();
         }
         if (led) {
@@ -253,7 +253,7 @@ public final class QuorateOperator implements AutoCloseable {
         storyteller.shutdown();
         try {
             if (!storyteller.awaitTermination(LAST_WORDS.toSeconds(), TimeUnit.SECONDS)) {
-                LOG.info("{} events are not written any more", storyteller.shutdownNow().size());
+                LOG.info("Dropping {} Kubernetes events that were not written before the shutdown", storyteller.shutdownNow().size());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -82,7 +82,7 @@ class LayersTest {
     static final ArchRule only_the_port_and_entry_points_know_the_client = noClasses().that()
             .resideInAPackage("io.quorate..").and().resideOutsideOfPackage("io.quorate.api..").and()
             .haveNameNotMatching(
-                    "io\\.quorate\\.(port\\.client\\.\\w+|Main|QuorateOperator|LeaderLeaseMonitor|watch\\.(AnnouncedReboots|Wakeups)|cli\\..*)(\\$.*)?")
+                    "io\\.quorate\\.(port\\.client\\.\\w+|Main|QuorateOperator|LeaderLeaseMonitor|watch\\.(AnnouncedReboots|ApiServerProbe|EventSources|PlainInformers)|cli\\..*)(\\$.*)?")
             .should().dependOnClassesThat(resideInAPackage("io.fabric8.kubernetes.client..")
                     .and(not(name("io.fabric8.kubernetes.client.CustomResource")))
                     .and(not(name("io.fabric8.kubernetes.client.informers.cache.ItemStore"))));

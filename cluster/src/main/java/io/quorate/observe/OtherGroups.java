@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * The groups that matter to one: those that its constraints name, those that these wait for in turn, and those that want
  * to be apart from it. Each is one read; a group to which none matters costs none.
  */
-final class OtherGroups {
+public final class OtherGroups {
 
     private final ApiReader api;
 
@@ -53,7 +53,8 @@ final class OtherGroups {
                 .orElse(Other.NONE);
     }
 
-    private static Other sight(ResourceGroup group) {
+    /** Everything that the plans of other groups read of this group. */
+    public static Other sight(ResourceGroup group) {
         var status = Optional.ofNullable(group.getStatus());
         var declared = Optional.ofNullable(group.getSpec()).map(_ -> Declarations.of(group));
         var conditions = status.map(ResourceGroupStatus::conditions).orElse(List.of());

@@ -11,6 +11,8 @@ import java.util.Optional;
 /** Node records: one ConfigMap for each owner node, in the operator's namespace. Every write is a compare-and-set. */
 public final class NodeRecords {
 
+    private static final String PREFIX = "node-";
+
     private final Api api;
     private final String namespace;
     private final LastRead<NodeRecord> last;
@@ -36,11 +38,26 @@ public final class NodeRecords {
      * @throws UnreadableRecord if it cannot be understood: the allocations of other groups must not be lost
      */
     public Versioned<Optional<NodeRecord>> read(String node) {
-        var map = api.configMap(namespace, "node-" + node);
+        var map = api.configMap(namespace, PREFIX + node);
         if (map.isEmpty()) {
             last.gone(node);
         }
         return Versioned.of(map.map(m -> record(m, node)), map);
+    }
+
+    /** The name of the node that a node record's ConfigMap belongs to. */
+    public static String nodeOf(ConfigMap map) {
+        var name = map.getMetadata().getName();
+        return name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name;
+    }
+
+    /** Parses a node record from an informer event; empty if it is unreadable, which {@link #read} then reports. */
+    public static Optional<NodeRecord> parse(ConfigMap map) {
+        try {
+            return Optional.of(NodeFormat.read(Optional.ofNullable(map.getData()).orElse(Map.of()), nodeOf(map)));
+        } catch (UnreadableRecord _) {
+            return Optional.empty();
+        }
     }
 
     private NodeRecord record(ConfigMap map, String node) {
@@ -57,7 +74,7 @@ public final class NodeRecords {
 
     /** Creates the record, or replaces it if it still has that version; a conflict is a {@code 409} to the caller. */
     public void write(Optional<String> version, NodeRecord next) {
-        var map = new ConfigMapBuilder().withNewMetadata().withNamespace(namespace).withName("node-" + next.node())
+        var map = new ConfigMapBuilder().withNewMetadata().withNamespace(namespace).withName(PREFIX + next.node())
                 .addToLabels(Names.RECORD_LABEL, "node").addToLabels("app.kubernetes.io/managed-by", "quorate")
                 .addToLabels(GroupRecords.NO_BACKUP, "true")
                 .withResourceVersion(version.orElse(null)).endMetadata().withData(NodeFormat.write(next)).build();

@@ -7,7 +7,7 @@ import io.quorate.core.spec.Declaration;
 import io.quorate.port.ApiException;
 import io.quorate.port.client.KubernetesApi;
 import io.quorate.port.objects.AgentCsiDriver;
-import io.quorate.watch.Wakeups;
+import io.quorate.watch.EventSources;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,14 +23,14 @@ public final class AgentCoordinator implements AgentSyncHandler.Leader {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
 
     private final AgentRegistry registry;
-    private final Wakeups wakeups;
+    private final EventSources eventSources;
     private final KubernetesApi api;
     private final AtomicBoolean annotationPending = new AtomicBoolean(true);
     private final AtomicLong lastAttempt = new AtomicLong(System.nanoTime() - RETRY_INTERVAL.toNanos() - 1);
 
-    public AgentCoordinator(AgentRegistry registry, Wakeups wakeups, KubernetesApi api) {
+    public AgentCoordinator(AgentRegistry registry, EventSources eventSources, KubernetesApi api) {
         this.registry = registry;
-        this.wakeups = wakeups;
+        this.eventSources = eventSources;
         this.api = api;
     }
 
@@ -67,7 +67,7 @@ public final class AgentCoordinator implements AgentSyncHandler.Leader {
     public boolean isDeleted(String name, String uid) {
         var path = name.split("/", -1);
         try {
-            return path.length == 2 && !hasUid(wakeups.group(path[0], path[1]), uid)
+            return path.length == 2 && !hasUid(eventSources.cache().group(path[0], path[1]), uid)
                     && !hasUid(api.group(path[0], path[1]), uid);
         } catch (ApiException e) {
             LOG.debug("Cannot check whether group {} was deleted; its agents keep their state until a later sync: {}",
@@ -81,5 +81,5 @@ public final class AgentCoordinator implements AgentSyncHandler.Leader {
     }
 
     @Override
-    public void enqueue(Declaration group) { wakeups.look(group.namespace(), group.name()); }
+    public void enqueue(Declaration group) { eventSources.enqueue(group.namespace(), group.name()); }
 }

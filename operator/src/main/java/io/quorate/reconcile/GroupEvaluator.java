@@ -228,6 +228,17 @@ public final class GroupEvaluator {
         return !cache.mode().isCached() && !cache.isLivePassExpired();
     }
 
+    /**
+     * Discards the responses of a live pass that an earlier reconciliation left unfinished. They may predate the event that
+     * triggered this reconciliation, and that event is not delivered again.
+     */
+    public void discardUnfinishedPass(String namespace, String name) {
+        var cache = tracked(namespace, name).cache;
+        if (isInLivePass(namespace, name)) {
+            cache.beginLive();
+        }
+    }
+
     /** Begins a new live pass after a step met a conflict. After a conflict on a node record, only that record is read again. */
     public void onConflict(String namespace, String name, Step step) {
         if (!(step instanceof Step.WriteNodeRecord)) {

@@ -24,7 +24,7 @@ import io.quorate.port.objects.Unreadable;
 import io.quorate.reconcile.GroupEvaluator.Decision;
 import io.quorate.report.Events;
 import io.quorate.report.Reporter;
-import io.quorate.watch.Wakeups;
+import io.quorate.watch.EventSources;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public final class GroupReconciler implements Reconciler<ResourceGroup>, Cleaner
     private final Actor actor;
     private final Reporter reporter;
     private final Events events;
-    private final Wakeups wakeups;
+    private final EventSources eventSources;
     private final NodeFenceReconciler fences;
     private final Consumer<ResourceGroup> release;
     private final Optional<AgentRegistry> agents;
@@ -58,13 +58,13 @@ public final class GroupReconciler implements Reconciler<ResourceGroup>, Cleaner
      * @param release takes the operator's finalizer off a group; the framework would write back all that is not kept
      * @param agents is told of each group that was looked at
      */
-    public GroupReconciler(GroupEvaluator looks, Actor actor, Reporter reporter, Events events, Wakeups wakeups,
+    public GroupReconciler(GroupEvaluator looks, Actor actor, Reporter reporter, Events events, EventSources eventSources,
             NodeFenceReconciler fences, Consumer<ResourceGroup> release, Optional<AgentRegistry> agents) {
         this.looks = looks;
         this.actor = actor;
         this.reporter = reporter;
         this.events = events;
-        this.wakeups = wakeups;
+        this.eventSources = eventSources;
         this.fences = fences;
         this.release = release;
         this.agents = agents;
@@ -91,7 +91,6 @@ public final class GroupReconciler implements Reconciler<ResourceGroup>, Cleaner
         var plan = run(group, context);
         if (plan.filter(Plan::released).isPresent()) {
             looks.forget(group.getMetadata().getNamespace(), group.getMetadata().getName());
-            wakeups.neighbours(group);
             agents.ifPresent(b -> b.removeGroup(group.getMetadata().getUid()));
             release.accept(group);
             return DeleteControl.noFinalizerRemoval();
@@ -115,6 +114,7 @@ public final class GroupReconciler implements Reconciler<ResourceGroup>, Cleaner
 
     /** @param failing whether it has failed several times in a row */
     private Optional<Plan> rounds(String namespace, String name, boolean failing) {
+        looks.discardUnfinishedPass(namespace, name);
         for (int round = 0; round < ROUNDS; round++) {
             var decided = looks.evaluate(namespace, name);
             if (decided.isEmpty()) {
@@ -147,7 +147,8 @@ public final class GroupReconciler implements Reconciler<ResourceGroup>, Cleaner
         for (var step : decision.plan().steps()) {
             if (!take(step, decision, failing)) {
                 var meta = seen.group().getMetadata();
-                LOG.debug("{}: {} no longer fits", meta.getName(), step.getClass().getSimpleName());
+                LOG.debug("Step {} of group {}/{} met a conflict; planning again", step.getClass().getSimpleName(),
+                        meta.getNamespace(), meta.getName());
                 looks.onConflict(meta.getNamespace(), meta.getName(), step);
                 return;
             }
@@ -174,21 +175,19 @@ public final class GroupReconciler implements Reconciler<ResourceGroup>, Cleaner
             case Step.StampPod s -> events.tell(group, false,
                     s.pod().epoch().isPresent() ? "EpochRestored" : "Adopted", s.pod().name() + " " + s.reason());
             case Step.DeletePod s ->
-                events.tell(group, false, "Stopping", s.pod().name() + " is deleted: " + s.reason());
+                events.tell(group, false, "Stopping", "Deleting pod " + s.pod().name() + ": " + s.reason());
             case Step.AskFence s -> events.tell(group, true, "FenceAsked",
-                    s.node() + " is to be fenced: " + s.reason());
+                    "Requested fencing of node " + s.node() + ": " + s.reason());
             case Step.AskSeal _,Step.WriteRecord _,Step.OpenGate _,Step.ForceDeletePod _,Step.WriteNodeRecord _,Step.ShowEpoch _,Step.HoldPod _,Step.LetPodGo _,Step.LetRecordGo _,Step.FailPod _,Step.WakeWorkload _ ->
-                LOG.info("{}/{}: {}: {}", group.getMetadata().getNamespace(), group.getMetadata().getName(),
-                        step.getClass().getSimpleName(), step.reason());
+                LOG.info("Applied step {} to group {}/{}: {}", step.getClass().getSimpleName(),
+                        group.getMetadata().getNamespace(), group.getMetadata().getName(), step.reason());
         }
     }
 
     private boolean report(Report report, Decision decision) {
         var seen = decision.observation();
         try {
-            if (reporter.using(decision.api()).tell(report, seen)) {
-                wakeups.neighbours(seen.group());
-            }
+            reporter.using(decision.api()).tell(report, seen);
             return true;
         } catch (ApiException e) {
             if (e.overtaken()) {
@@ -200,6 +199,6 @@ public final class GroupReconciler implements Reconciler<ResourceGroup>, Cleaner
 
     @Override
     public List<EventSource<?, ResourceGroup>> prepareEventSources(EventSourceContext<ResourceGroup> context) {
-        return wakeups.sources(context);
+        return eventSources.forGroups(context);
     }
 }

@@ -2,9 +2,11 @@ package io.quorate.reconcile;
 
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.MaxReconciliationInterval;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.RelocationStatus;
@@ -16,6 +18,7 @@ import io.quorate.report.Reporter;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -34,12 +37,21 @@ public final class RelocationReconciler implements Reconciler<Relocation> {
     private final Reporter reporter;
     private final Events events;
     private final Clock clock;
+    private final EventSource<?, Relocation> deletedGroups;
 
-    public RelocationReconciler(Api api, Reporter reporter, Events events, Clock clock) {
+    /** @param deletedGroups enqueues the Relocations of a group that has been deleted */
+    public RelocationReconciler(Api api, Reporter reporter, Events events, Clock clock,
+            EventSource<?, Relocation> deletedGroups) {
         this.api = api;
         this.reporter = reporter;
         this.events = events;
         this.clock = clock;
+        this.deletedGroups = deletedGroups;
+    }
+
+    @Override
+    public List<EventSource<?, Relocation>> prepareEventSources(EventSourceContext<Relocation> context) {
+        return List.of(deletedGroups);
     }
 
     @Override

@@ -88,7 +88,7 @@ final class AnnouncedReboots implements AutoCloseable {
             informers.keySet().stream().filter(k -> !named.contains(k)).forEach(this::leave);
             named.forEach(this::listen);
         } catch (RuntimeException e) { // Whatever it was: a task that throws is not run again.
-            LOG.info("fencing methods not read, tried again: {}", e.getMessage());
+            LOG.info("Cannot list the FencingMethods to find their remediation kinds; retrying within a minute: {}", e.getMessage());
         }
     }
 
@@ -109,8 +109,8 @@ final class AnnouncedReboots implements AutoCloseable {
             if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
                 leave(kind);
                 if (refused.add(kind)) {
-                    LOG.info("a {} that somebody else makes moves no group before its node is lost; allow list and"
-                            + " watch: {}", kind.name(), e.getMessage());
+                    LOG.info("Cannot watch {} objects, so groups do not leave a node before another controller reboots"
+                            + " it. Grant the operator list and watch on this kind: {}", kind.name(), e.getMessage());
                 }
             }
         }
@@ -130,7 +130,11 @@ final class AnnouncedReboots implements AutoCloseable {
 
             @Override
             public void onUpdate(GenericKubernetesResource before, GenericKubernetesResource object) {
-                // How far it is says nothing new.
+                // Progress changes nothing, but the annotation may name another node.
+                if (!nodes(before).equals(nodes(object))) {
+                    tell(before);
+                    tell(object);
+                }
             }
 
             @Override

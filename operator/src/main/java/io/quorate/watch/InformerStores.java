@@ -11,42 +11,60 @@ import io.quorate.port.objects.ObjectTrimmer;
 import io.quorate.port.objects.PodTemplates;
 import java.util.function.UnaryOperator;
 
-/** What is kept of objects that are listened to. */
+/** Configures informers to use little memory: they list in pages, and their item stores trim each object. */
 public final class InformerStores {
 
-    /** So many come at once when the operator begins to listen: as a whole they would need several times what is kept. */
-    public static final long PAGE = 250;
+    /** Objects per page of the initial list. An unpaged list would need several times the memory of the trimmed cache. */
+    public static final long PAGE_SIZE = 250;
 
     private InformerStores() {}
 
-    /** Begins to say how a kind is listened to for groups. */
-    static <R extends HasMetadata> InformerEventSourceConfiguration.Builder<R> listening(Class<R> kind) {
-        return InformerEventSourceConfiguration.from(kind, ResourceGroup.class).withInformerListLimit(PAGE);
+    /** The configuration of an informer that watches the same namespaces as the group controller. */
+    static <R extends HasMetadata> InformerEventSourceConfiguration.Builder<R> namespaced(Class<R> kind, String name,
+            Settings settings) {
+        return paged(kind, name).withNamespacesInheritedFromController().withItemStore(trimming(settings));
     }
 
-    /** For kinds that are listened to in each namespace apart; null, the framework's own, where there are several. */
-    public static <R extends HasMetadata> ItemStore<R> store(Settings settings) {
-        return store(settings, ObjectTrimmer::trim);
+    /** The configuration of an informer for a cluster-scoped kind. */
+    static <R extends HasMetadata> InformerEventSourceConfiguration.Builder<R> clusterScoped(Class<R> kind,
+            String name) {
+        return paged(kind, name).withWatchAllNamespaces().withItemStore(trimming());
     }
 
-    /** Of those without a group it is enough to know that they are there. */
-    static <R extends HasMetadata> ItemStore<R> workloads(Settings settings) {
-        return store(settings, w -> PodTemplates.group(w).isPresent() ? ObjectTrimmer.trim(w) : bare(w));
+    private static <R extends HasMetadata> InformerEventSourceConfiguration.Builder<R> paged(Class<R> kind,
+            String name) {
+        return InformerEventSourceConfiguration.from(kind, ResourceGroup.class).withName(name)
+                .withInformerListLimit(PAGE_SIZE);
     }
 
-    private static <R extends HasMetadata> ItemStore<R> store(Settings settings, UnaryOperator<R> reduced) {
-        return settings.watched().size() > 1 ? null : new TransformingItemStore<>(reduced);
+    /** A trimming store for a single informer. */
+    static <R extends HasMetadata> ItemStore<R> trimming() {
+        return new TransformingItemStore<>(ObjectTrimmer::trim);
     }
 
-    private static <R extends HasMetadata> R bare(R object) {
+    /**
+     * A trimming store for a namespaced kind. If several namespaces are watched, this returns null, which selects JOSDK's
+     * default store: JOSDK then runs one informer per namespace, and they must not share a store.
+     */
+    public static <R extends HasMetadata> ItemStore<R> trimming(Settings settings) {
+        return transforming(settings, ObjectTrimmer::trim);
+    }
+
+    /** Like {@link #trimming(Settings)}, but keeps only the identity of a workload that belongs to no group. */
+    static <R extends HasMetadata> ItemStore<R> forWorkloads(Settings settings) {
+        return transforming(settings,
+                w -> PodTemplates.group(w).isPresent() ? ObjectTrimmer.trim(w) : identityOnly(w));
+    }
+
+    private static <R extends HasMetadata> ItemStore<R> transforming(Settings settings, UnaryOperator<R> trim) {
+        return settings.watched().size() > 1 ? null : new TransformingItemStore<>(trim);
+    }
+
+    private static <R extends HasMetadata> R identityOnly(R object) {
         var meta = object.getMetadata();
         object.setMetadata(new ObjectMetaBuilder().withNamespace(meta.getNamespace()).withName(meta.getName())
                 .withUid(meta.getUid()).withResourceVersion(meta.getResourceVersion())
                 .withGeneration(meta.getGeneration()).build());
         return ObjectTrimmer.trim(object);
-    }
-
-    static <R extends HasMetadata> ItemStore<R> store() {
-        return new TransformingItemStore<>(ObjectTrimmer::trim);
     }
 }

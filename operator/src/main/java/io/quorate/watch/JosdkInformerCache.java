@@ -18,11 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the sources of events keep of what they were told.
+ * The caches of the group controller's JOSDK informers.
  *
- * @param operator the namespace of the operator: it knows of no fencing methods but its own
+ * @param operatorNamespace selects the fencing methods that belong to this installation
  */
-record JosdkInformerCache(String operator, IndexerResourceCache<ResourceGroup> groups,
+record JosdkInformerCache(String operatorNamespace, IndexerResourceCache<ResourceGroup> groups,
         InformerEventSource<Pod, ResourceGroup> pods,
         InformerEventSource<ConfigMap, ResourceGroup> records, WorkloadInformers workloads,
         InformerEventSource<Node, ResourceGroup> nodes,
@@ -53,11 +53,11 @@ record JosdkInformerCache(String operator, IndexerResourceCache<ResourceGroup> g
 
     @Override
     public <T extends HasMetadata> Optional<T> workload(Class<T> kind, String namespace, String name) {
-        return workloads.told(kind, namespace, name);
+        return workloads.get(kind, namespace, name);
     }
 
     @Override
-    public List<HasMetadata> workloads(String namespace, String group) { return workloads.told(namespace, group); }
+    public List<HasMetadata> workloads(String namespace, String group) { return workloads.ofGroup(namespace, group); }
 
     @Override
     public Optional<Node> node(String name) { return nodes.get(new ResourceID(name)); }
@@ -70,6 +70,6 @@ record JosdkInformerCache(String operator, IndexerResourceCache<ResourceGroup> g
 
     @Override
     public List<FencingMethod> fencingMethods() {
-        return methods.list().filter(m -> OperatorScope.isManagedBy(operator, m)).toList();
+        return methods.list().filter(m -> OperatorScope.isManagedBy(operatorNamespace, m)).toList();
     }
 }

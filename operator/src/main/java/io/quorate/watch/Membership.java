@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.quorate.observe.node.Nodes;
 import io.quorate.port.ApiException;
 import io.quorate.record.ClusterRecords;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,8 @@ final class Membership {
     private final Supplier<List<Node>> nodes;
     private final Runnable relabelled;
     private final AtomicBoolean due = new AtomicBoolean();
-    private Map<String, Map<String, String>> labels = Map.of();
+    /** By node, what the status of a fencing method depends on: the labels and the boot ID. */
+    private Map<String, List<Object>> labels = Map.of();
 
     Membership(ClusterRecords records, ScheduledExecutorService clock, Supplier<List<Node>> nodes,
             Runnable relabelled) {
@@ -49,10 +51,11 @@ final class Membership {
         due.set(false);
         var all = new TreeSet<String>();
         var down = new TreeSet<String>();
-        var next = new HashMap<String, Map<String, String>>();
+        var next = new HashMap<String, List<Object>>();
         for (var node : nodes.get()) {
             all.add(node.getMetadata().getName());
-            next.put(node.getMetadata().getName(), node.getMetadata().getLabels());
+            next.put(node.getMetadata().getName(),
+                    Arrays.asList(node.getMetadata().getLabels(), Nodes.machine(node).bootId()));
             if (!Nodes.ready(node)) {
                 down.add(node.getMetadata().getName());
             }
@@ -67,7 +70,7 @@ final class Membership {
         try {
             records.write(all, down);
         } catch (ApiException e) {
-            LOG.info("cluster record not written, tried again: {}", e.getMessage());
+            LOG.info("Cannot write the cluster record; retrying in one second: {}", e.getMessage());
             changed();
         }
     }

@@ -44,8 +44,8 @@ final class OrphanPods {
         }
         var group = pod.getMetadata().getLabels().get(Names.GROUP_LABEL);
         events.tell(pod, true, "GroupNotFound",
-                "there is no ResourceGroup " + group + " in namespace " + pod.getMetadata().getNamespace()
-                        + ", so the pod waits at the gate; create the group, or correct the label " + Names.GROUP_LABEL
-                        + " in the pod template");
+                "The pod cannot be scheduled because there is no ResourceGroup " + group + " in namespace "
+                        + pod.getMetadata().getNamespace() + ". To start it, create the group, or correct the label "
+                        + Names.GROUP_LABEL + " in the pod template.");
     }
 }

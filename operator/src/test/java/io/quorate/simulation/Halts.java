@@ -14,6 +14,9 @@ final class Halts {
     /** What an agent has said counts for that long. */
     private static final int LATELY = 30_000;
 
+    /** How long the operator remembers that a node is isolated, plus one second for the drift of its clock. */
+    private static final int ISOLATION_MILLIS = 121_000;
+
     private final World world;
     /** Pods that stand still, or did. */
     private final Set<String> halted = new HashSet<>();
@@ -48,8 +51,11 @@ final class Halts {
 
     /** Whether an operator may have heard that a node has lost its groups' votes, though its Lease is renewed. */
     boolean apart(String node, Look look) {
-        return world.agents.installed() && !look.operator().equals(world.agents.leader())
-                || apartAt.getOrDefault(node, Long.MIN_VALUE) >= look.startedAt() - LATELY;
+        var last = apartAt.getOrDefault(node, Long.MIN_VALUE);
+        // A former leader keeps the reports that it received last, until they and the isolation derived from them expire.
+        return last >= look.startedAt() - LATELY || !look.operator().equals(world.agents.leader())
+                && world.agents.ledAt(look.operator()).filter(ledAt -> last >= ledAt - LATELY
+                        && ledAt >= look.startedAt() - LATELY - ISOLATION_MILLIS).isPresent();
     }
 
     void stopped(String group, Instance instance) {

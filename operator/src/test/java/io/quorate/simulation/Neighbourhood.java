@@ -7,6 +7,7 @@ import io.quorate.api.v1alpha1.Strength;
 import io.quorate.core.record.Allocation;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.NodeRecord;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,22 @@ final class Neighbourhood {
     private static List<String> required(ResourceGroupSpec spec, Function<ConstraintsSpec, List<NeighbourSpec>> kind) {
         return Optional.ofNullable(spec.constraints()).map(kind).orElse(List.of()).stream()
                 .filter(c -> c.strength() != Strength.Preferred).map(NeighbourSpec::group).toList();
+    }
+
+    /** Whether the groups that must share a node with this one have no node in common, or must also be kept apart. */
+    boolean unsatisfiable(String group) {
+        var together = new ArrayList<>(List.of(group));
+        var specs = new ArrayList<ResourceGroupSpec>();
+        for (var i = 0; i < together.size(); i++) {
+            Optional.ofNullable(world.server.groups.get(together.get(i))).ifPresent(g -> {
+                specs.add(g.getSpec());
+                required(g.getSpec(), ConstraintsSpec::sameNode).stream().filter(n -> !together.contains(n))
+                        .forEach(together::add);
+            });
+        }
+        return specs.stream().flatMap(s -> required(s, ConstraintsSpec::differentNode).stream())
+                .anyMatch(together::contains)
+                || specs.getFirst().nodes().stream().noneMatch(n -> specs.stream().allMatch(s -> s.nodes().contains(n)));
     }
 
     /** Whether nobody keeps the group from this node, and all that it follows are there. */

@@ -5,7 +5,9 @@ import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
 import io.quorate.port.objects.AgentCsiDriver;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -27,6 +29,8 @@ final class NodeAgents {
     private boolean leaving;
     /** The operator that answers them. */
     private String leader = "one";
+    /** By operator, when the agents last synced with it. */
+    private final Map<String, Long> ledAt = new HashMap<>();
     /** Since when it has not. */
     private long awaySince = Long.MAX_VALUE;
 
@@ -48,6 +52,16 @@ final class NodeAgents {
     }
 
     String leader() { return leader; }
+
+    /** When the agents last synced with the operator; empty if they never have. */
+    Optional<Long> ledAt(String operator) { return Optional.ofNullable(ledAt.get(operator)); }
+
+    /** Ends the long poll of each connected agent now, as its timeout would within 20 s. */
+    void syncNow(SimulatedOperator operator) {
+        if (installed && leader.equals(operator.name)) {
+            world.everywhere().filter(m -> m.hasAgent() && m.talks()).forEach(m -> m.agent.syncNow(operator));
+        }
+    }
 
     boolean installed() { return installed; }
 
@@ -103,6 +117,7 @@ final class NodeAgents {
             world.millis += Math.min(left, ROUND);
             network.deliver();
             var leads = lead(operators);
+            leads.ifPresent(o -> ledAt.put(o.name, world.millis));
             world.everywhere().filter(m -> m.powered && !m.frozen).forEach(m -> round(m, leads, prompt));
             world.judge.check();
         }

@@ -98,7 +98,7 @@ final class People {
                 world.tell(() -> "the clock of " + node + " is set " + by / 1000 + " s further");
             }
             case 14 -> {
-                var on = world.remediated.add(node) || !world.remediated.remove(node);
+                var on = world.remediated.compute(node, (name, before) -> before == null ? name : null) != null;
                 world.tell(() -> "somebody " + (on ? "is" : "is not any more") + " about to reboot " + node);
             }
             default -> node(machine);
@@ -302,14 +302,10 @@ final class People {
         }
     }
 
-    /** A person deletes the pods that a condition names with the command for it. */
-    void giveUp(String group, String message) {
-        world.server.pods.values().stream().filter(p -> group.equals(Controllers.group(p)) && !Shapes.deleted(p))
-                .filter(p -> message.contains(" delete pod " + p.getMetadata().getName() + " ")).toList()
-                .forEach(p -> {
-                    world.tell(() -> "a person gives up " + p.getMetadata().getUid());
-                    world.server.delete(p, OptionalLong.empty());
-                });
+    /** A person deletes a pod that Quorate may not delete itself. */
+    void giveUp(Pod pod) {
+        world.tell(() -> "a person gives up " + pod.getMetadata().getUid());
+        world.server.delete(pod, OptionalLong.empty());
     }
 
     /** A person leaves one of several pods that may run; or none of those that never passed the gate. */

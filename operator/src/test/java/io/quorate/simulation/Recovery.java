@@ -1,15 +1,20 @@
 package io.quorate.simulation;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.RunPolicy;
+import io.quorate.core.record.Instance;
 import io.quorate.core.report.Report;
-import io.quorate.core.state.Recorded;
+import io.quorate.observe.node.Nodes;
+import io.quorate.record.GroupRecords;
+import io.quorate.record.NodeRecords;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * All faults end, and a person does what the conditions ask for: the groups become active, and then all is quiet. A group
- * is looked at only when it would be: for an event, or at the time that the last look asked for.
+ * is reconciled only after a trigger or a requeue that it asked for. The periodic reconciliation never runs.
  */
 final class Recovery {
 
@@ -31,17 +36,18 @@ final class Recovery {
 
     void run() {
         faultsEnd();
-        world.server.groups.keySet().forEach(operator.wakes::again);
-        world.server.fences.keySet().forEach(operator.wakes::again);
+        world.server.groups.keySet().forEach(operator.queue::add);
+        world.server.fences.keySet().forEach(operator.queue::add);
         var quiet = 0;
         for (var round = 0; round < ROUNDS && quiet < QUIET; round++) {
             var writes = world.judge.writes;
             world.pass(6, List.of(operator), true);
             List.copyOf(world.server.fences.keySet()).stream()
-                    .filter(f -> operator.wakes.fence(f) != Wakes.Cause.NONE).forEach(operator::fence);
+                    .filter(operator.queue::isTriggered).forEach(operator::fence);
             List.copyOf(world.server.groups.keySet()).forEach(this::settle);
             world.judge.check();
             if (world.server.groups.keySet().stream().allMatch(wellness::well) && world.falseFences.refuted()) {
+                operator.informers.resumeAll();
                 quiet = writes == world.judge.writes ? quiet + 1 : 0;
             } else {
                 person();
@@ -56,14 +62,27 @@ final class Recovery {
         Judge.hold(world.falseFences.refuted(),
                 () -> "6 (progress): a fence is believed, and the very boot is heard of");
         Judge.hold(quiet == QUIET, () -> "6 (progress): writes without end");
+        checkForLostTriggers();
+    }
+
+    private void checkForLostTriggers() {
+        world.agents.syncNow(operator);
+        var rounds = 0;
+        do {
+            Judge.hold(rounds++ < ROUNDS, () -> "6 (progress): groups trigger each other without end");
+            List.copyOf(world.server.groups.keySet()).forEach(this::settle);
+            operator.informers.deliver(true);
+            operator.informers.runTimers();
+        } while (world.server.groups.keySet().stream().anyMatch(operator.queue::isTriggered));
+        List.copyOf(world.server.groups.keySet()).forEach(new LostTriggers(world, operator)::check);
     }
 
     private void faultsEnd() {
         world.server.relocations.clear();
         world.remediated.clear();
-        for (var kind : Watches.Kind.values()) {
+        for (var kind : SimulatedInformers.Kind.values()) {
             if (world.random.nextInt(4) == 0) {
-                operator.wakes.watches.fallSilent(kind);
+                operator.informers.stall(kind);
                 world.tell(() -> operator.name + " is not told of " + kind + " for a while");
             }
         }
@@ -94,16 +113,13 @@ final class Recovery {
     }
 
     private void settle(String group) {
-        var cause = operator.wakes.group(group);
-        if (cause == Wakes.Cause.NONE) {
+        if (!operator.queue.isTriggered(group)) {
             return;
         }
         for (var steps = 0; steps < 80; steps++) {
             if (!operator.goOn(group)) {
                 return;
             }
-            Judge.hold(cause != Wakes.Cause.INTERVAL, () -> "6 (progress): there is something to do for " + group
-                    + ", and only the maximal interval had it looked at: " + operator.pending(group));
         }
         throw new AssertionError("invariant 6 (progress): steps without end for " + group);
     }
@@ -119,15 +135,15 @@ final class Recovery {
             report.doubts().forEach(d -> doubtful.add(d.instance().node()));
             var stalled = report.condition("Stalled");
             if (stalled.reason().equals("FenceNeeded")) {
-                fence(group, stalled);
-            } else if (stalled.reason().equals("Contradiction") && !Wellness.unsatisfiable(report)) {
-                people.thinOut(group, stalled.message().contains("never passed the scheduling gate"));
+                proveStopped(group, report);
+            } else if (stalled.reason().equals("Contradiction") && !wellness.onlyConstraintsContradict(group)) {
+                people.thinOut(group, wellness.hasUngatedPod(group));
             } else if (report.condition("Exclusive").reason().equals("NotGated") && !adoptable(group, report)) {
                 people.thinOut(group, true);
-            } else if (stalled.message().endsWith(Recorded.Unreadable.REMEDY)) {
+            } else if (stalled.reason().equals("RecordUnreadable") && hasForeignRecord(group)) {
                 people.discard(group);
             } else if (report.condition("Ready").reason().equals("OutOfService")) {
-                served(report.condition("Ready"));
+                report.activeNode().ifPresent(this::served);
             }
         }
         for (var machine : world.machines.values()) {
@@ -153,36 +169,66 @@ final class Recovery {
     }
 
     /** The taint goes once the node serves again. */
-    private void served(Report.Condition ready) {
-        world.machines.values().stream()
-                .filter(m -> m.powered && ready.message().startsWith("The group has claimed " + m.node + " but"))
-                .forEach(m -> world.taint(m.node, false));
+    private void served(String node) {
+        if (world.machines.get(node).powered) {
+            world.taint(node, false);
+        }
     }
 
-    private void fence(String group, Report.Condition stalled) {
-        people.giveUp(group, stalled.message());
-        if (stalled.message().contains("from the group's record")) {
-            operator.report(group).doubts().forEach(d -> people.forget(group, d.instance()));
-            return;
+    /** Whether the record belongs to an earlier group of the same name. Any other unreadable record is a bug. */
+    private boolean hasForeignRecord(String group) {
+        var uid = world.server.groups.get(group).getMetadata().getUid();
+        return Optional.ofNullable(world.server.maps.get(GroupRecords.name(group)))
+                .filter(record -> !uid.equals(record.getData().get("groupUID"))).isPresent();
+    }
+
+    /** Follows the runbook for {@code FenceNeeded}. Healthy nodes are touched only if no other node is in doubt. */
+    private void proveStopped(String group, Report report) {
+        var bound = report.doubts().stream().map(Report.Doubt::instance)
+                .filter(i -> pod(i).filter(p -> p.getSpec().getNodeName() == null).isEmpty()).toList();
+        var lost = bound.stream().filter(i -> pod(i).isEmpty() || isReplaced(i) || !world.ready(i.node())
+                || !world.machines.get(i.node()).talks()).toList();
+        var nodes = new HashSet<String>();
+        (lost.isEmpty() ? bound : lost).stream().filter(i -> nodes.add(i.node())).forEach(i -> proveStopped(group, i));
+    }
+
+    private void proveStopped(String group, Instance instance) {
+        var node = instance.node();
+        var undeleted = pod(instance).filter(p -> !Shapes.deleted(p));
+        if (isReplaced(instance) || node.isEmpty() && pod(instance).isEmpty()) {
+            people.forget(group, instance);
+        } else if (undeleted.isPresent() && (instance.ungated() || Groups.deleting(world.server.groups.get(group)))) {
+            people.giveUp(undeleted.get());
+        } else if (node.isEmpty()) {
+            world.tell(() -> "a person waits until the node of " + instance.podUid() + " is recorded");
+        } else if (!world.server.nodes.containsKey(node)) {
+            world.tell(() -> "a person brings " + node + " back");
+            broken.remove(node);
+            world.machines.get(node).power(true);
+        } else if (world.tainted(node) && isTaintContradicted(node)) {
+            world.tell(() -> "a person switches " + node + " off and takes the taint away");
+            world.machines.get(node).power(false);
+            world.taint(node, false);
+        } else {
+            world.tell(() -> "a person switches " + node + " off and says so");
+            world.everywhere().filter(m -> m.node.equals(node)).forEach(m -> m.power(false));
+            world.taint(node, true);
         }
-        for (var machine : world.machines.values()) {
-            var node = machine.node;
-            if (stalled.message().contains("kubectl taint node " + node + " ")) {
-                world.tell(() -> "a person switches " + node + " off and says so");
-                world.everywhere().filter(m -> m.node.equals(node)).forEach(m -> m.power(false));
-                world.taint(node, true);
-            } else if (stalled.message().contains("or power off " + node + ".")) {
-                world.tell(() -> "a person switches " + node + " off");
-                machine.power(false);
-            } else if (stalled.message().contains("taint is ignored because " + node + " ")) {
-                world.tell(() -> "a person switches " + node + " off and takes the taint away");
-                machine.power(false);
-                world.taint(node, false);
-            } else if (stalled.message().contains("no Node object " + node + " ")) {
-                world.tell(() -> "a person brings " + node + " back");
-                broken.remove(node);
-                machine.power(true);
-            }
-        }
+    }
+
+    private Optional<Pod> pod(Instance instance) {
+        return Optional.ofNullable(world.server.pods.get(instance.pod()))
+                .filter(p -> p.getMetadata().getUid().equals(instance.podUid()));
+    }
+
+    /** Whether the Node object now belongs to another machine than the one that the instance was admitted for. */
+    private boolean isReplaced(Instance instance) {
+        return Optional.ofNullable(world.server.nodes.get(instance.node()))
+                .filter(n -> !Nodes.machine(n).sameMachine(instance.machine())).isPresent();
+    }
+
+    private boolean isTaintContradicted(String node) {
+        return world.machines.get(node).powered || Optional.ofNullable(world.server.maps.get("node-" + node))
+                .flatMap(NodeRecords::parse).filter(r -> !r.contradictedBoot().isEmpty()).isPresent();
     }
 }

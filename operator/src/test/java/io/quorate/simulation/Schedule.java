@@ -261,7 +261,7 @@ final class Schedule {
             for (var operator : watching()) {
                 List.copyOf(world.server.fences.keySet()).forEach(operator::fence);
                 List.copyOf(world.server.groups.keySet()).stream()
-                        .filter(g -> operator.wakes.group(g) != Wakes.Cause.NONE).forEach(g -> work(operator, g));
+                        .filter(g -> operator.queue.isDue(g)).forEach(g -> work(operator, g));
             }
         }
         depth = 0;
@@ -296,9 +296,9 @@ final class Schedule {
                 world.tell(() -> "operator " + name + (off ? " reaches" : " is cut off from") + " the API server");
             }
             case 2 -> {
-                var kinds = List.of(Watches.Kind.values());
+                var kinds = List.of(SimulatedInformers.Kind.values());
                 var kind = kinds.get(random.nextInt(kinds.size()));
-                operators[i].wakes.watches.fallSilent(kind);
+                operators[i].informers.stall(kind);
                 world.tell(() -> "operator " + name + " is not told of " + kind + " for a while");
             }
             default -> {

@@ -132,6 +132,12 @@ final class SimulatedAgent {
         address(group, by).ifPresent(_ -> change(group, s -> s.withVoter(s.voter().release(by, epoch))));
     }
 
+    /** Syncs as after the timeout of the long poll, even if there is nothing new to report. */
+    void syncNow(SimulatedOperator leader) {
+        saidAt = now().minus(PATIENCE);
+        ask(leader);
+    }
+
     /** Asks an operator what there is to do, and says what has changed here. */
     void ask(SimulatedOperator next) {
         var report = report();

@@ -5,7 +5,7 @@ import io.quorate.agents.AgentSyncHandler;
 import io.quorate.core.spec.Declaration;
 
 /** What agents and groups have to do with each other in one operator. */
-record SimulatedLeader(World world, AgentRegistry registry, Wakes wakes) implements AgentSyncHandler.Leader {
+record SimulatedLeader(World world, AgentRegistry registry, WorkQueue queue) implements AgentSyncHandler.Leader {
 
     @Override
     public boolean isDeleted(String name, String uid) {
@@ -16,5 +16,5 @@ record SimulatedLeader(World world, AgentRegistry registry, Wakes wakes) impleme
     public void onAgentSync(boolean begins) { world.agents.heard(); }
 
     @Override
-    public void enqueue(Declaration group) { wakes.again(group.name()); }
+    public void enqueue(Declaration group) { queue.add(group.name()); }
 }

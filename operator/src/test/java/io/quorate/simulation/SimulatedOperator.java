@@ -67,13 +67,15 @@ final class SimulatedOperator {
     final String name;
     final OperatorClock clock;
     final Heartbeats heartbeats;
-    final Wakes wakes;
+    final WorkQueue queue;
+    final SimulatedInformers informers;
     /** By node, when it was told last of a Lease that was truly silent when it asked for it. */
     final Map<String, Long> foundSilent = new HashMap<>();
     private final Map<String, Reading> readings = new HashMap<>();
     boolean killed;
     private final World world;
     private final Connection connection;
+    private final SharedReads reads;
     private final GroupEvaluator looks;
     private final Actor actor;
     private final Reporter reporter;
@@ -87,31 +89,32 @@ final class SimulatedOperator {
         this.world = world;
         this.clock = clock;
         heartbeats = new Heartbeats(clock::nanoTime, DOWN_AFTER, Duration.ofSeconds(60));
-        wakes = new Wakes(world, heartbeats);
+        queue = new WorkQueue(world);
+        informers = new SimulatedInformers(world, heartbeats, queue, this::reads);
         connection = new Connection(world.server, fate);
         book = world.agents.book(() -> Duration.ofNanos(clock.nanoTime()));
         var agents = book.<Agents>map(b -> new Hearsay(world.agents, b)).orElse(Agents.NONE);
-        var api = new SharedReads(connection, () -> wakes.watches, clock::nanoTime);
-        wakes.watches.api = api;
+        reads = new SharedReads(connection, () -> informers, clock::nanoTime);
         var groupRecords = new GroupRecords(connection, clock);
         var nodeRecords = new NodeRecords(connection, World.SYSTEM);
         var observer = new Observer(connection, clock, heartbeats, groupRecords, nodeRecords, Set.of(Shapes.KUBELET),
-                DOWN_AFTER, g -> wakes.watches.relocated().contains(g.getMetadata().getName()),
-                n -> Optional.of("Remedy " + n).filter(r -> wakes.watches.told.remediated.contains(n)), agents);
+                DOWN_AFTER, informers::hasRelocations, informers::remediation, agents);
         actor = new Actor(connection, groupRecords, nodeRecords, World.SYSTEM, clock, agents);
         var events = new Events(connection, clock);
         reporter = new Reporter(connection, clock, events);
-        looks = new GroupEvaluator(api, observer, reporter, clock::nanoTime, heartbeats::sighted,
+        looks = new GroupEvaluator(reads, observer, reporter, clock::nanoTime, heartbeats::sighted,
                 new Semaphore(Integer.MAX_VALUE));
         fences = new NodeFenceReconciler(connection, new FenceReading(connection, clock, heartbeats, DOWN_AFTER,
                 new BrakeReading(100, List::of)),
                 new FenceActor(connection, World.SYSTEM, heartbeats::silent), events, clock, World.SYSTEM,
-                () -> wakes.watches);
+                () -> informers);
     }
+
+    private SharedReads reads() { return reads; }
 
     /** What tells agents of groups. */
     AgentSyncHandler.Leader agents() {
-        return new SimulatedLeader(world, book.orElseThrow(), wakes);
+        return new SimulatedLeader(world, book.orElseThrow(), queue);
     }
 
     /** What it said of the group last. */
@@ -163,7 +166,8 @@ final class SimulatedOperator {
         } catch (ApiException e) {
             world.tell(() -> name + ": " + group + ": " + e.getMessage());
             w.pending.clear();
-            wakes.again(group);
+            looks.discardUnfinishedPass(World.NAMESPACE, group);
+            queue.add(group);
             return true;
         } catch (Connection.Killed e) {
             return false;
@@ -172,6 +176,14 @@ final class SimulatedOperator {
             connection.look = before;
         }
     }
+
+    /** Plans a group as the periodic reconciliation does: from the caches, and with all unwatched objects read again. */
+    void resync(String group) {
+        looks.forget(World.NAMESPACE, group);
+        goOn(group);
+    }
+
+    boolean hasPendingSteps(String group) { return !work(group).pending.isEmpty(); }
 
     /** What it is about to do for a group, for people. */
     String pending(String group) {
@@ -186,10 +198,10 @@ final class SimulatedOperator {
         var before = connection.look;
         connection.look = world.look(this, "");
         try {
-            wakes.lookingAtFence(name);
-            wakes.lookedAtFence(name, fences.look(name));
+            queue.remove(name);
+            queue.schedule(name, fences.look(name), WorkQueue.FENCE_RESYNC);
         } catch (ApiException e) {
-            wakes.again(name);
+            queue.add(name);
             world.tell(() -> this.name + ": " + name + ": " + e.getMessage());
         } catch (Connection.Killed e) {
             world.tell(() -> this.name + " was killed over " + name);
@@ -200,15 +212,13 @@ final class SimulatedOperator {
     }
 
     private boolean look(Work w, String group) {
-        var told = wakes.looking(group);
+        queue.remove(group);
+        informers.capture();
         var decided = looks.evaluate(World.NAMESPACE, group);
         if (decided.isEmpty()) {
             return false;
         }
         var plan = decided.get().plan();
-        if (decided.get().mode().isCached()) {
-            wakes.glanced(group, told);
-        }
         world.suspension.judge(plan, decided.get().observation(), w.look);
         if (decided.get().observation().state().recorded() instanceof Recorded.Present(var record, var _)) {
             book.ifPresent(b -> b.updateGroup(decided.get().observation().state().declared(), record));
@@ -218,22 +228,23 @@ final class SimulatedOperator {
         w.seen = decided.get().observation();
         w.pending.addAll(plan.steps());
         if (!plan.steps().isEmpty()) {
+            // The real reconciler does not return before it has planned again.
+            queue.add(group);
             return true;
         }
-        wakes.looked(group, Groups.deleting(w.seen.group())
+        queue.schedule(group, Groups.deleting(w.seen.group())
                 ? plan.lookAgain().or(() -> Optional.of(CLEANUP))
-                : plan.lookAgain());
+                : plan.lookAgain(), WorkQueue.GROUP_RESYNC);
         if (plan.released()) {
             book.ifPresent(b -> b.removeGroup(w.seen.group().getMetadata().getUid()));
             world.groups.released(w.seen.group());
-            wakes.neighbours(w.seen.group());
         } else {
             tell(plan.report(), w.seen, w.api);
         }
         fences.waits(group, plan.report().fences());
         if (!decided.get().mode().isCached()) {
             plan.report().fences().stream()
-                    .filter(f -> decided.get().mode() == ReadMode.LIVE || wakes.watches.nodeFence(f).isPresent()).forEach(this::fence);
+                    .filter(f -> decided.get().mode() == ReadMode.LIVE || informers.nodeFence(f).isPresent()).forEach(this::fence);
         }
         return false;
     }
@@ -241,14 +252,12 @@ final class SimulatedOperator {
     /** As the reconciler does: a status outrun is written anew after the next look. */
     private void tell(Report report, Observation seen, CachingApi api) {
         try {
-            if (reporter.using(api).tell(report, seen)) {
-                wakes.neighbours(seen.group());
-            }
+            reporter.using(api).tell(report, seen);
         } catch (ApiException e) {
             if (e.code() != 409 && e.code() != 404) {
                 throw e;
             }
-            wakes.again(seen.group().getMetadata().getName());
+            queue.add(seen.group().getMetadata().getName());
         }
     }
 

@@ -63,9 +63,10 @@ class SimulationTest {
                 .peek(System.out::println).toList();
     }
 
-    /** What the first schedules show to be wrong. */
+    /** What the pinned schedule or one of the first random schedules shows to be wrong. */
     static Optional<String> noticed() {
-        return LongStream.range(0, 200).parallel().mapToObj(SimulationTest::broken).flatMap(Optional::stream).findAny();
+        return LateCacheTest.noticed().or(() -> LongStream.range(0, 200).parallel().mapToObj(SimulationTest::broken)
+                .flatMap(Optional::stream).findAny());
     }
 
     /** What a schedule shows to be wrong, with its seed and how to have it told. */

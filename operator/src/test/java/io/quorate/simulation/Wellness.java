@@ -1,5 +1,6 @@
 package io.quorate.simulation;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.AfterGroupSpec;
 import io.quorate.api.v1alpha1.ConstraintsSpec;
 import io.quorate.api.v1alpha1.FailoverKind;
@@ -7,8 +8,12 @@ import io.quorate.api.v1alpha1.ResourceGroupSpec;
 import io.quorate.api.v1alpha1.RunPolicy;
 import io.quorate.api.v1alpha1.StartupKind;
 import io.quorate.core.record.Claim;
+import io.quorate.core.record.Instance;
+import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.report.Report;
 import io.quorate.core.report.Report.Answer;
+import io.quorate.observe.workload.PodReading;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +24,8 @@ import java.util.Set;
  * suspended or left as it is where not; stopped, or let alone, where people want it so.
  */
 final class Wellness {
+
+    private static final Duration LONGEST_BACKOFF = Duration.ofDays(1);
 
     private final World world;
     private final SimulatedOperator operator;
@@ -45,8 +52,8 @@ final class Wellness {
         }
         var quorate = spec.nodes().stream().filter(this::on).count() >= Votes.needed(spec.quorum(), spec.nodes());
         if (quorate) {
-            return active(group, report) || triesLater(report) || mayWait(group, spec)
-                    && (report.condition("Stalled").answer() != Answer.TRUE || unsatisfiable(report)
+            return active(group, report) || triesLater(group) || mayWait(group, spec)
+                    && (report.condition("Stalled").answer() != Answer.TRUE || report.condition("Stalled").reason().equals("Contradiction") && onlyConstraintsContradict(group)
                             || asksForItsNode(report) || asksForAGroup(spec, report));
         }
         if (world.judge.record(group).held().isPresent()
@@ -62,8 +69,15 @@ final class Wellness {
     }
 
     /** A part finds no room, and what runs well is not stopped for a place where the group has failed lately. */
-    private static boolean triesLater(Report report) {
-        return report.condition("Active").message().contains("The group is not moved. The group failed on ");
+    private boolean triesLater(String group) {
+        var record = world.judge.record(group);
+        var earliest = operator.clock.instant().minus(LONGEST_BACKOFF);
+        return record.held().filter(claim -> !world.neighbourhood.room(group, claim.node())
+                && here(List.of(world.machines.get(claim.node())), group) > 0
+                && record.history().stream().anyMatch(d -> d.left().filter(ReleaseReason::failed).isPresent()
+                        && !d.from().equals(claim.node()) && record.owners().contains(d.from())
+                        && d.time().isAfter(earliest)))
+                .isPresent();
     }
 
     /** Its node stays off, and it may be nowhere else: somebody has to bring one back. */
@@ -79,9 +93,24 @@ final class Wellness {
                 .anyMatch(a -> !world.server.groups.containsKey(a.group()));
     }
 
-    /** What was drawn for it can be met in no order of events; that it cannot start was made sure of before. */
-    static boolean unsatisfiable(Report report) {
-        return report.condition("Stalled").message().startsWith("The group must run on the same node as ");
+    /** Whether the group's constraints can never be met, while its pods give no other reason for a contradiction. */
+    boolean onlyConstraintsContradict(String group) {
+        var open = openPods(group);
+        var resources = open.stream().map(PodReading::resource).distinct().count();
+        var ambiguous = resources < open.size() || open.size() > 1 && world.judge.record(group).claim().isEmpty();
+        return world.neighbourhood.unsatisfiable(group) && !ambiguous && !hasUngatedPod(group);
+    }
+
+    /** Whether a pod of the group bypassed the gate, and is neither adopted nor deleted. */
+    boolean hasUngatedPod(String group) {
+        var record = world.judge.record(group);
+        return openPods(group).stream().filter(world.strangers::has)
+                .anyMatch(p -> record.instance(p.getMetadata().getUid()).filter(Instance::ungated).isPresent());
+    }
+
+    private List<Pod> openPods(String group) {
+        return world.server.pods.values().stream()
+                .filter(p -> group.equals(Controllers.group(p)) && !Shapes.deleted(p) && ApiServer.open(p)).toList();
     }
 
     private boolean on(String node) { return world.machines.get(node).powered; }

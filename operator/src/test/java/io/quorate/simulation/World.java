@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.observe.node.Nodes;
+import io.quorate.watch.CacheEvent;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,8 +45,8 @@ final class World {
     final Map<String, Machine> machines = new TreeMap<>();
     /** Machines whose node has another machine by now. */
     final List<Machine> former = new ArrayList<>();
-    /** Nodes that somebody else is about to reboot, and has an object that says so. */
-    final Set<String> remediated = new TreeSet<>();
+    /** Nodes that somebody else is about to reboot, and has an object that says so; each name maps to itself. */
+    final Map<String, String> remediated = new TreeMap<>();
     final Set<Fault> occurred = EnumSet.noneOf(Fault.class);
     long millis;
     /** When the API server came back last, after so long that what was silent may not have been. */
@@ -158,16 +158,16 @@ final class World {
             everywhere().forEach(m -> kubelet.pass(m, millis, prompt));
             judge.check();
             for (var operator : watching) {
-                operator.wakes.watches.pass(prompt);
+                operator.informers.deliver(prompt);
                 operator.heartbeats.contact(operator.heartbeats.asking(), server.version());
                 for (var lease : server.leases.values()) {
-                    if (operator.wakes.watches.tell(Watches.Kind.LEASES) && (prompt || random.nextInt(10) < 8)) {
-                        operator.wakes.told(lease);
+                    if (!operator.informers.isStalled(SimulatedInformers.Kind.LEASES) && (prompt || random.nextInt(10) < 8)) {
+                        operator.informers.leases.onLease(CacheEvent.added(lease));
                         var node = lease.getMetadata().getName();
                         operator.read(node, heard(node), millis);
                     }
                 }
-                operator.wakes.tick();
+                operator.informers.runTimers();
             }
             others(prompt);
         }

@@ -400,18 +400,24 @@
 - {rule: a volume that is elsewhere keeps off, file: observe/capacity/Barriers.java, find: ".filter(v -> !selected(v.getValue(), labels))", replace: ".filter(v -> false)"}
 - {rule: the present node's name is no barrier to the next, file: observe/capacity/Barriers.java, find: "return term.getMatchExpressions().stream()", replace: "return java.util.stream.Stream.concat(term.getMatchFields().stream(), term.getMatchExpressions().stream())"}
 # Who is woken
-- {rule: an event on a node concerns the groups that list it, file: watch/Wakeups.java, find: "return groups.byIndex(BY_NODE, node).stream().map(", replace: "return groups.list().map("}
-- {rule: an event on a node concerns who has an instance in doubt there, file: watch/Wakeups.java, find: "return Stream.concat(listed.stream(), doubtful).distinct().toList();", replace: "return listed;"}
-- {rule: a status that says nothing new wakes nobody, file: watch/Wakeups.java, find: "return !facts(next).equals(facts(before));", replace: "return true;"}
-- {rule: a reboot wakes the groups of the node, file: watch/Wakeups.java, find: "ready, boot, Optional", replace: "ready, Optional"}
-- {rule: a taint wakes the groups of the node, file: watch/Wakeups.java, find: ".map(t -> Objects.toString(t.getKey()) + Objects.toString(t.getValue())).toList());", replace: ".map(t -> 0).limit(0).toList());"}
-- {rule: evidence wakes those who wait for it, file: watch/Wakeups.java, find: ".map(this::awaiting)", replace: ".map(_ -> Set.<ResourceID>of())"}
+- {rule: an event on a node concerns the groups that list it, file: watch/Triggers.java, find: "return groups.byIndex(BY_NODE, node).stream();", replace: "return groups.list();"}
+- {rule: an event on a node concerns who has an instance in doubt there, file: watch/Triggers.java, find: "Stream.of(listed, owners, inDoubt,", replace: "Stream.of(listed, owners,"}
+- {rule: an event on a node concerns the groups for which it is still an owner, file: watch/Triggers.java, find: "Stream.of(listed, owners, inDoubt,", replace: "Stream.of(listed, inDoubt,"}
+- {rule: a node status without a relevant change triggers no group, file: watch/Triggers.java, find: "if (event.changes(Triggers::planInputs))", replace: "if (true)"}
+- {rule: a reboot triggers the groups of the node, file: watch/Triggers.java, find: "List.of(Nodes.machine(node), Nodes.ready(node),", replace: "List.of(Nodes.ready(node),"}
+- {rule: a taint triggers the groups of the node, file: watch/Triggers.java, find: "getLabels()), taints,", replace: "getLabels()),"}
+- {rule: a fence triggers the groups that wait for it, file: watch/Triggers.java, find: ".ifPresent(this::enqueueCovered)", replace: ".ifPresent(_ -> {})"}
+- {rule: a new state in a node record triggers the groups of the node, file: watch/Triggers.java, find: "if (change.stateChanged())", replace: "if (false)"}
+- {rule: a changed allocation triggers the groups that it keeps away, file: watch/Triggers.java, find: "change.excludedGroups().forEach(deferredGroups::add);", replace: ""}
+- {rule: a relabelled pod triggers its former group, file: watch/Triggers.java, find: "event.versions().flatMap(p -> groupOf(p)", replace: "Stream.of(event.latest()).flatMap(p -> groupOf(p)"}
+- {rule: a changed group triggers the groups that name it, file: watch/Triggers.java, find: "dependencies.affectedBy(event).forEach(enqueue);", replace: ""}
+- {rule: the cache event of a status update triggers the groups that read the status, file: watch/GroupDependencies.java, find: "naming(changed).forEach(readers::add);", replace: ""}
+- {rule: an agent that appears or disappears triggers a running group, file: agents/AgentRegistry.java, find: "return !current.reconcileTriggers().equals(before.reconcileTriggers());", replace: "return !current.reconcileTriggers().equals(before.reconcileTriggers()) && current.unavailableAgents().equals(before.unavailableAgents());"}
 - {rule: what cannot be read of one object spoils no other, file: port/objects/Unreadable.java, find: "CustomResource.class.isAssignableFrom(type.getBeanClass())", replace: "false"}
 - {rule: a fence whose results cannot be read is not begun again, file: port/objects/Unreadable.java, find: "object.remove(\"spec\");", replace: ""}
 - {rule: who does not hear any more begins anew, file: QuorateOperator.java, find: "if (why != null)", replace: "if (false)"}
 - {rule: a remediation object that Quorate made says nothing new, file: watch/AnnouncedReboots.java, find: "annotations.containsKey(Names.NODE_FENCE)", replace: "false"}
 - {rule: a remediation object may have another name than its node, file: watch/AnnouncedReboots.java, find: "annotations.getOrDefault(Names.REMEDIATED_NODE, object.getMetadata().getName())", replace: "object.getMetadata().getName()"}
-- {rule: a group that changes wakes those that name it, file: watch/Wakeups.java, find: "Stream.concat(named(group), naming).distinct()", replace: "named(group)"}
 # Carrying a fence out
 - {rule: nothing is done about a fence that is not written, file: reconcile/NodeFenceReconciler.java, find: "if (!write(fence, plan, seen.attested().map(Word::renewal))) {", replace: "if (!write(fence, plan, seen.attested().map(Word::renewal)) && false) {"}
 - {rule: an attempt has its time from when it was first seen, file: observe/node/Attempts.java, find: "first.putIfAbsent(sight(", replace: "first.put(sight("}

@@ -1,0 +1,59 @@
+package io.quorate.watch;
+
+import io.fabric8.kubernetes.api.model.ListOptions;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.quorate.observe.heartbeat.Heartbeats;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Polls the API server with a list of one Lease. A node's missed heartbeats count only while the operator itself can reach
+ * the API server, and the list's resourceVersion shows whether a Lease renewal from the watch is recent.
+ */
+final class ApiServerProbe {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ApiServerProbe.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final ListOptions ONE_ITEM = new ListOptionsBuilder().withLimit(1L).build();
+
+    private final KubernetesClient client;
+    private final Heartbeats heartbeats;
+    private final ScheduledExecutorService scheduler;
+    private volatile Optional<Long> lastAttemptNanos = Optional.empty();
+
+    ApiServerProbe(KubernetesClient client, Heartbeats heartbeats, ScheduledExecutorService scheduler) {
+        this.client = client;
+        this.heartbeats = heartbeats;
+        this.scheduler = scheduler;
+    }
+
+    /** Polls until the scheduler is shut down. */
+    void start() { scheduler.execute(this::probe); }
+
+    private void probe() {
+        var sentAt = heartbeats.asking();
+        lastAttemptNanos = Optional.of(System.nanoTime());
+        try {
+            var revision = client.leases().inNamespace(NodeLeaseWatcher.NAMESPACE).list(ONE_ITEM).getMetadata()
+                    .getResourceVersion();
+            heartbeats.contact(sentAt, Long.parseLong(revision));
+        } catch (KubernetesClientException e) {
+            LOG.warn("Cannot reach the API server; retrying: {}", e.getMessage());
+        } finally {
+            // The interval runs from request to request, so that a slow response does not look like an outage.
+            var elapsed = heartbeats.asking() - sentAt;
+            var _ = scheduler.schedule(this::probe, Math.max(0, INTERVAL.toNanos() - elapsed), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    /** The time since the last request was sent, whether or not it succeeded; zero before the first one. */
+    Duration sinceLastAttempt() {
+        return lastAttemptNanos.map(t -> Duration.ofNanos(System.nanoTime() - t)).orElse(Duration.ZERO);
+    }
+}

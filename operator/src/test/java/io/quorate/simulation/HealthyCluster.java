@@ -1,0 +1,72 @@
+package io.quorate.simulation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+/** A simulated cluster for scripted scenarios: nodes n1 to n3, a fencing method, one operator, and no random faults. */
+final class HealthyCluster {
+
+    private static final int TICK_SECONDS = 2;
+
+    final World world = new World(new Random(1), false);
+    /** The operator's read requests, in order. */
+    final List<String> reads = new ArrayList<>();
+    /** The operator's write requests, in order. */
+    final List<String> writes = new ArrayList<>();
+    final SimulatedOperator operator;
+
+    HealthyCluster() {
+        IntStream.rangeClosed(1, 3).forEach(i -> world.buy("n" + i));
+        world.power.install();
+        operator = new SimulatedOperator("one", world, new OperatorClock(() -> world.millis, 0, 1),
+                new RequestRecorder());
+        advance(20);
+    }
+
+    /** Lets every request succeed at once, and records it. */
+    private final class RequestRecorder implements Connection.Fate {
+
+        @Override
+        public void before(String what) { reads.add(what); }
+
+        @Override
+        public void after() {}
+
+        @Override
+        public Connection.Question asks(String node) { return world.asks(operator, node); }
+
+        @Override
+        public void carry(Look look, String what, Runnable write) {
+            reads.removeLast();
+            writes.add(what);
+            write.run();
+        }
+    }
+
+    /** Advances time. After each tick the operator reconciles until its work queue is empty. */
+    void advance(int seconds) {
+        for (var left = seconds; left > 0; left -= TICK_SECONDS) {
+            world.pass(TICK_SECONDS, List.of(operator), true);
+            while (reconcileQueued()) {
+                operator.informers.deliver(true);
+            }
+        }
+    }
+
+    /** Reconciles each fence and each group that is queued, and returns whether there was any. */
+    private boolean reconcileQueued() {
+        var fences = world.server.fences.keySet().stream().filter(operator.queue::isDue)
+                .toList();
+        fences.forEach(operator::fence);
+        var groups = world.server.groups.keySet().stream().filter(operator.queue::isDue)
+                .toList();
+        for (var group : groups) {
+            while (operator.goOn(group)) {
+                // Each call plans or takes one step.
+            }
+        }
+        return !fences.isEmpty() || !groups.isEmpty();
+    }
+}
