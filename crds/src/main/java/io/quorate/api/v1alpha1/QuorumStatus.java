@@ -5,7 +5,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /** The count of votes. */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record QuorumStatus(@JsonPropertyDescription("The quorum rule in effect, from spec.quorum.rule.") QuorumRule rule,
+public record QuorumStatus(
+        @JsonPropertyDescription("The quorum rule in effect, from spec.quorum.rule.") QuorumRule rule,
         @JsonPropertyDescription("The number of votes that currently count, including that of the witness.") Integer online,
         @JsonPropertyDescription("The total number of votes.") Integer of,
         @JsonPropertyDescription("The number of votes required for quorum.") Integer needed,

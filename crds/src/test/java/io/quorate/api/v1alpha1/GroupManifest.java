@@ -15,7 +15,8 @@ final class GroupManifest {
     private GroupManifest() {}
 
     static void refine(JSONSchemaProps root, JSONSchemaProps spec) {
-        root.setDescription("A ResourceGroup runs at most one instance of a workload on one of the listed nodes, and moves it to another one when that node is lost.");
+        root.setDescription(
+                "A ResourceGroup runs at most one instance of a workload on one of the listed nodes, and moves it to another one when that node is lost.");
         spec.setDescription("The desired behavior of the group. Only nodes is required.");
         nodes(spec.getProperties().get("nodes"));
         spec.getProperties().get("run").setDefault(JsonNodeFactory.instance.textNode("Always"));
@@ -149,7 +150,8 @@ final class GroupManifest {
     }
 
     private static void status(JSONSchemaProps status) {
-        status.setDescription("The observed state of the group. The operator derives it from the group's record, which is the source of truth.");
+        status.setDescription(
+                "The observed state of the group. The operator derives it from the group's record, which is the source of truth.");
         status.getProperties().get("conditions")
                 .setDescription(
                         "Ready: the summary. Quorate: enough owners are online. Active: the instance is ready. Exclusive: no other instance can be running. Suspended: the group is stopped for lack of quorum. Stalled: the group needs manual intervention. ReadyToFailOver: the group would survive the loss of any one owner.");

@@ -80,7 +80,8 @@ final class Manifest {
         root.setRequired(List.of("spec"));
         var spec = root.getProperties().get("spec");
         // The API server knows these by itself; editors and validators that go by the schema do not.
-        var all = new LinkedHashMap<>(Map.of("apiVersion", text("The API version of this object: quorate.io/v1alpha1.")));
+        var all = new LinkedHashMap<>(
+                Map.of("apiVersion", text("The API version of this object: quorate.io/v1alpha1.")));
         all.put("kind", text("The kind of this object: " + crd.getSpec().getNames().getKind() + "."));
         all.put("metadata", new JSONSchemaPropsBuilder().withType("object").build());
         all.putAll(root.getProperties());
@@ -143,7 +144,8 @@ final class Manifest {
     }
 
     private static void fence(JSONSchemaProps root, JSONSchemaProps spec) {
-        root.setDescription("A NodeFence requests proof that one boot of a node has ended. Its status is the evidence that the listed pods have stopped.");
+        root.setDescription(
+                "A NodeFence requests proof that one boot of a node has ended. Its status is the evidence that the listed pods have stopped.");
         spec.setDescription("The node, boot and pods to fence. It is immutable.");
         spec.setXKubernetesValidations(
                 List.of(Field.rule("self == oldSelf",
@@ -173,7 +175,8 @@ final class Manifest {
 
     private static void method(JSONSchemaProps root, JSONSchemaProps spec) {
         root.setDescription("A FencingMethod describes how Quorate can power off or reboot a set of nodes.");
-        spec.setDescription("The nodes that the method applies to, how it fences them, and its order, attempts and timeout.");
+        spec.setDescription(
+                "The nodes that the method applies to, how it fences them, and its order, attempts and timeout.");
         var status = root.getProperties().get("status");
         status.setDescription("The observed state. Only the operator writes it.");
         Field.conditions(status);

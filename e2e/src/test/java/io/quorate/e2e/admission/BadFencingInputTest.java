@@ -61,7 +61,8 @@ class BadFencingInputTest {
                         "spec.nodeSelector.matchExpressions", "values: is required with In and NotIn"),
                 new Wrong("nodes by values that do not count",
                         "{type: Person, nodeSelector: {matchExpressions: [{key: a, operator: Exists, values: [b]}]}}",
-                        "spec.nodeSelector.matchExpressions", "values: is required with In and NotIn, and not allowed with any other"),
+                        "spec.nodeSelector.matchExpressions",
+                        "values: is required with In and NotIn, and not allowed with any other"),
                 new Wrong("nodes by a number", "{type: Person, nodeSelector: {matchLabels: {rack: 7}}}",
                         "spec.nodeSelector.matchLabels.rack", "string"),
                 new Wrong("an unknown field", "{type: Person, retries: 3}", "spec.retries"))

@@ -51,7 +51,8 @@ class LimitsTest {
         var file = scene.file(GROUP.replace("name: db", "name: g" + LONGEST));
 
         assertThatExceptionOfType(CommandFailed.class).isThrownBy(() -> scene.kubectl("apply", "-f", file))
-                .withMessageContaining("metadata.name: must be at most 63 characters").withMessageContaining("shorter name");
+                .withMessageContaining("metadata.name: must be at most 63 characters")
+                .withMessageContaining("shorter name");
     }
 
     /** Names as long as those of nodes may be. */

@@ -49,7 +49,8 @@ class PolicyTest {
         scene.active(STATEFUL_SET);
         var pod = scene.pod().getMetadata();
 
-        refused(scene, "only the operator may remove quorate.io/stop-proof", "patch", "pod", "db-0", "--type=merge", "-p",
+        refused(scene, "only the operator may remove quorate.io/stop-proof", "patch", "pod", "db-0", "--type=merge",
+                "-p",
                 "{\"metadata\":{\"finalizers\":null}}");
         refused(scene, "metadata.labels: quorate.io/group of an existing pod cannot change", "label", "pod", "db-0",
                 "quorate.io/group-");
@@ -175,7 +176,8 @@ class PolicyTest {
 
         assertThatThrownBy(() -> collect(scene, "db-0", failed))
                 .isInstanceOf(KubernetesClientException.class)
-                .hasMessageContaining("status.phase: cannot change from \"Running\" to \"Failed\" without a report from the kubelet");
+                .hasMessageContaining(
+                        "status.phase: cannot change from \"Running\" to \"Failed\" without a report from the kubelet");
         collect(scene, "db-0", "{\"status\":{\"reason\":\"NodeLost\"}}");
         collect(scene, "plain", failed);
 
