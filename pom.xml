@@ -93,6 +93,8 @@
     <formatter-plugin.version>2.29.0</formatter-plugin.version>
     <jar-plugin.version>3.4.2</jar-plugin.version>
     <license-plugin.version>2.7.1</license-plugin.version>
+    <!-- Later versions need Maven 3.9. -->
+    <protobuf-plugin.version>3.10.3</protobuf-plugin.version>
     <resources-plugin.version>3.3.1</resources-plugin.version>
     <surefire-plugin.version>3.5.4</surefire-plugin.version>
     <toolchains-plugin.version>3.2.0</toolchains-plugin.version>
@@ -384,7 +386,7 @@
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne ${checks} -XepExcludedPaths:.*/generated-test-sources/.*</arg>
+              <arg>-Xplugin:ErrorProne ${checks} -XepExcludedPaths:.*/generated-(test-)?sources/.*</arg>
               <!-- The compiler runs for seconds, too short for the optimizing JIT to pay off. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseParallelGC</arg>
@@ -477,6 +479,11 @@
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
           <version>${cyclonedx-plugin.version}</version>
+        </plugin>
+        <plugin>
+          <groupId>io.github.ascopes</groupId>
+          <artifactId>protobuf-maven-plugin</artifactId>
+          <version>${protobuf-plugin.version}</version>
         </plugin>
         <plugin>
           <groupId>io.fabric8</groupId>

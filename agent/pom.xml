@@ -38,6 +38,7 @@
       <artifactId>netty-transport</artifactId>
     </dependency>
     <dependency>
+      <!-- Includes the lite runtime. The image has this library for CEL anyway, and protobuf-javalite would duplicate its classes. -->
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>
@@ -76,6 +77,25 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <!-- Generates the CSI messages from src/main/protobuf, with the protoc for this platform from Maven Central. -->
+        <groupId>io.github.ascopes</groupId>
+        <artifactId>protobuf-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>generate</goal>
+            </goals>
+            <configuration>
+              <protocVersion>${protobuf.version}</protocVersion>
+              <!-- Lite messages load no descriptors, which saves memory. -->
+              <liteOnly>true</liteOnly>
+              <!-- The files import nothing, so the plugin need not search the dependencies. -->
+              <ignoreProjectDependencies>true</ignoreProjectDependencies>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -3,39 +3,65 @@ package io.quorate.agent;
 import io.quorate.agent.freeze.PermitStore;
 import io.quorate.agent.freeze.PodFreezer;
 import io.quorate.agent.host.BootClock;
+import io.quorate.log.MinimalLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /**
- * A process of its own beside the agent: it halts what may not run any more, though the agent hangs or has died. It knows
- * nothing else, and does without a library for its log: that would need a good part of its memory.
+ * The entry point of the guard, a second process that freezes the cgroup of each pod whose permit has expired, even if the agent hangs
+ * or has crashed. It reads only the permit files. It loads no library, not even for logging, so that it fits into a 4 MiB heap.
  */
 public final class Guard {
 
-    private static final Duration ROUND = Duration.ofMillis(100);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
     private Guard() {}
 
-    /** Arguments: the folder of the permits, and where the control groups are mounted. */
+    /** @param args the permit directory, and the mount point of the cgroup file system */
     public static void main(String[] args) throws IOException {
-        var said = new ArrayList<String>();
-        var brake = new PodFreezer(new PermitStore(Path.of(args[0]), said::add), Path.of(args[1]), BootClock.bootId(),
-                BootClock::uptime, said::add);
-        var before = List.<String>of();
+        var log = MinimalLog.from(System.getenv(), System.err);
+        var warnings = new RepeatFilter(log::warn);
+        var errors = new RepeatFilter(log::error);
+        var freezer = new PodFreezer(new PermitStore(Path.of(args[0]), errors), Path.of(args[1]), BootClock.bootId(),
+                BootClock::uptime, warnings, errors);
         while (!Thread.interrupted()) {
-            brake.freezeExpired();
-            for (var line : said) {
-                if (!before.contains(line)) {
-                    System.err.println(line);
+            freezer.freezeExpired();
+            warnings.flush();
+            errors.flush();
+            LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
+        }
+    }
+
+    /**
+     * Collects the messages of one check, and logs those that the previous check did not produce. Logging comes after the check, so a
+     * blocked stderr cannot delay the freezes of that check.
+     */
+    private static final class RepeatFilter implements Consumer<String> {
+
+        private final Consumer<String> log;
+        private final List<String> current = new ArrayList<>();
+        private List<String> previous = List.of();
+
+        RepeatFilter(Consumer<String> log) {
+            this.log = log;
+        }
+
+        @Override
+        public void accept(String message) { current.add(message); }
+
+        void flush() {
+            for (var message : current) {
+                if (!previous.contains(message)) {
+                    log.accept(message);
                 }
             }
-            before = List.copyOf(said);
-            said.clear();
-            LockSupport.parkNanos(ROUND.toNanos());
+            previous = List.copyOf(current);
+            current.clear();
         }
     }
 }

@@ -20,112 +20,127 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** All that a node does by itself: it votes, asks for votes, and has pods start and run by them. */
+/** Connects the agent's components, runs their periodic tasks, and shuts them down in a safe order. */
 final class NodeAgent implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
-    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration PERMIT_RENEWAL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration SHUTDOWN_POLL_INTERVAL = Duration.ofMillis(500);
 
-    private final AssignmentStore duties;
-    private final VotingService agent;
+    private final AssignmentStore assignments;
+    private final VotingService voting;
     private final PodSupervisor pods;
-    private final CsiNodeServer plugin;
+    private final CsiNodeServer csiServer;
     private final Kubelet kubelet;
     private final Optional<OperatorClient> operator;
-    private final ScheduledExecutorService clock = Executors.newScheduledThreadPool(3,
-            Thread.ofPlatform().daemon().name("clock-", 0).factory());
+    /** One thread per periodic task, so that a task that waits for the disk does not delay the others. */
+    private final ScheduledExecutorService scheduler = Executors.newScheduledThreadPool(3,
+            Thread.ofPlatform().daemon().name("scheduler-", 0).factory());
 
     /**
-     * Waits until no other process speaks for this node.
+     * Starts the agent. Blocks until the previous agent process on this node has released the state directory.
      *
-     * @throws IOException if a folder or the address can't be used
+     * @throws IOException if a directory or the UDP address cannot be used
      */
     NodeAgent(Settings settings) throws IOException {
-        agent = new VotingService(VoterStateStore.open(settings.folder(), settings.node()), BootClock::uptime,
+        var stateDirectory = settings.stateDirectory();
+        voting = new VotingService(VoterStateStore.open(stateDirectory, settings.node()), BootClock::uptime,
                 settings.address());
-        duties = new AssignmentStore(settings.folder().resolve("duties"));
-        pods = new PodSupervisor(agent, new PermitStore(settings.permits(), LOG::error),
-                new ReleasedPodStore(settings.folder().resolve("released")), settings.controlGroups(), BootClock.bootId(),
+        assignments = new AssignmentStore(stateDirectory.resolve("duties"));
+        pods = new PodSupervisor(voting, new PermitStore(settings.permitDirectory(), LOG::error),
+                new ReleasedPodStore(stateDirectory.resolve("released")), settings.cgroupRoot(), BootClock.bootId(),
                 BootClock::uptime);
-        tell();
-        var _ = clock.scheduleWithFixedDelay(always(this::round), 0, 1, TimeUnit.SECONDS);
-        var _ = clock.scheduleWithFixedDelay(always(agent::sealEpochs), 1, 1, TimeUnit.SECONDS);
-        var _ = clock.scheduleWithFixedDelay(pods::reconcile, 0, LOOK.toMillis(), TimeUnit.MILLISECONDS);
-        plugin = new CsiNodeServer(settings.node(), settings.kubelet(), pods);
-        kubelet = new Kubelet(settings.kubelet());
-        operator = settings.operator().map(o -> new OperatorClient(o, settings.identity().resolve("token"),
-                settings.identity().resolve("ca.crt"), agent, pods, duties, () -> {
-                    round();
-                    agent.sealEpochs();
+        applyAssignments();
+        var _ = scheduler.scheduleWithFixedDelay(loggingFailures("run a voting round", this::runRound), 0, 1,
+                TimeUnit.SECONDS);
+        var _ = scheduler.scheduleWithFixedDelay(loggingFailures("seal epochs", voting::sealEpochs), 1, 1,
+                TimeUnit.SECONDS);
+        var _ = scheduler.scheduleWithFixedDelay(pods::reconcile, 0, PERMIT_RENEWAL_INTERVAL.toMillis(),
+                TimeUnit.MILLISECONDS);
+        csiServer = new CsiNodeServer(settings.node(), settings.kubeletDirectory(), pods);
+        kubelet = new Kubelet(settings.kubeletDirectory());
+        operator = settings.operator().map(url -> new OperatorClient(url, settings.identityDirectory().resolve("token"),
+                settings.identityDirectory().resolve("ca.crt"), voting, pods, assignments, () -> {
+                    runRound();
+                    voting.sealEpochs();
                 }));
     }
 
-    /** A task that throws is not run again. */
-    private static Runnable always(Runnable task) {
+    /** Catches a task's failures, because the scheduler never runs a task again once it has thrown. */
+    private static Runnable loggingFailures(String action, Runnable task) {
         return () -> {
             try {
                 task.run();
             } catch (RuntimeException | OutOfMemoryError e) {
-                // The latter also where the machine has no room for one more thread.
-                LOG.error("tried again in a second: {}", e.toString());
+                // The JVM also throws OutOfMemoryError when the node cannot create another thread.
+                LOG.error("Cannot {}; retrying in 1s: {}", action, e.toString());
             }
         };
     }
 
-    /** Each second, and at once when there is something new. */
-    private void round() {
-        tell();
-        agent.runRound();
+    /** Runs every second, and immediately after each response from the operator. */
+    private void runRound() {
+        applyAssignments();
+        voting.runRound();
     }
 
-    private synchronized void tell() {
+    private synchronized void applyAssignments() {
         try {
-            var news = duties.pollChanges();
-            news.updated().forEach(this::tell);
-            for (var group : news.removed()) {
-                agent.remove(group);
+            var changes = assignments.pollChanges();
+            changes.updated().forEach(this::apply);
+            for (var groupUid : changes.removed()) {
+                voting.remove(groupUid);
             }
         } catch (IOException e) {
-            LOG.error("what this node is told can't be read: {}", e.toString());
+            LOG.error("Cannot apply the stored assignments; voting continues with the current ones: {}", e.toString());
         }
     }
 
-    private void tell(Assignment duty) {
+    private void apply(Assignment assignment) {
         try {
-            agent.assign(duty);
+            voting.assign(assignment);
         } catch (IOException e) {
-            LOG.error("group {} is told again in the next round, as it can't be written down: {}", duty.groupUid(),
-                    e.toString());
-            duties.redeliver(duty.groupUid());
+            LOG.error("Cannot persist the voter state for the assignment of group {}; retrying in the next round: {}",
+                    assignment.name(), e.toString());
+            assignments.redeliver(assignment.groupUid());
         }
     }
 
     /**
-     * Goes on until another process follows. If none does, agents are being taken away: what runs here goes on once most others have
-     * promised that it may for good, and is halted if that takes too long. But while the kubelet is gone as well, the machine may be
-     * being switched off: what still runs keeps its votes, and others are to follow it.
+     * Shuts down after SIGTERM. The agent keeps voting until it knows which of three cases applies:
+     *
+     * <ul>
+     * <li>A successor process is waiting for the state directory, as in a rolling update. The agent exits and the successor renews the
+     * permits.
+     * <li>The kubelet has stopped too, so the node may be powering off. The agent keeps renewing its expiring leases until the pods have
+     * terminated, so that their groups can then fail over.
+     * <li>The kubelet is running and no successor appears, so the DaemonSet is being removed. The agent requests permanent votes for its
+     * running groups, and freezes the cgroups of those that do not get a majority in time.
+     * </ul>
+     *
+     * @param timeout one third of it is for a successor to appear, two thirds are for permanent votes
      */
-    void end(Duration patience) throws IOException, InterruptedException {
-        var part = patience.dividedBy(3);
-        var alone = BootClock.uptime().plus(part);
-        // Whoever deletes its pod gets another: then nothing has to last.
-        while (!agent.hasSuccessor() && kubelet.isRunning() && BootClock.uptime().compareTo(alone) < 0) {
-            Thread.sleep(LOOK);
+    void shutDown(Duration timeout) throws IOException, InterruptedException {
+        var third = timeout.dividedBy(3);
+        var successorDeadline = BootClock.uptime().plus(third);
+        // The DaemonSet replaces a deleted agent pod, and then no permanent votes are needed.
+        while (!voting.hasSuccessor() && kubelet.isRunning() && BootClock.uptime().compareTo(successorDeadline) < 0) {
+            Thread.sleep(SHUTDOWN_POLL_INTERVAL);
         }
-        while (!agent.hasSuccessor() && !kubelet.isRunning() && !pods.runningGroups().isEmpty()) {
-            Thread.sleep(LOOK);
+        while (!voting.hasSuccessor() && !kubelet.isRunning() && !pods.runningGroups().isEmpty()) {
+            Thread.sleep(SHUTDOWN_POLL_INTERVAL);
         }
         if (kubelet.isRunning()) {
-            agent.requestPermanentVotes(pods.runningGroups());
+            voting.requestPermanentVotes(pods.runningGroups());
         }
-        var latest = BootClock.uptime().plus(part.multipliedBy(2));
-        while (!agent.hasSuccessor() && kubelet.isRunning() && (pods.hasExpiringPermits() || agent.hasExpiringGrant())
-                && BootClock.uptime().compareTo(latest) < 0) {
-            Thread.sleep(LOOK);
+        var votingDeadline = BootClock.uptime().plus(third.multipliedBy(2));
+        while (!voting.hasSuccessor() && kubelet.isRunning() && (pods.hasExpiringPermits() || voting.hasExpiringGrant())
+                && BootClock.uptime().compareTo(votingDeadline) < 0) {
+            Thread.sleep(SHUTDOWN_POLL_INTERVAL);
         }
-        if (!agent.hasSuccessor()) {
-            clock.shutdown();
-            if (clock.awaitTermination(1, TimeUnit.SECONDS)) {
+        if (!voting.hasSuccessor()) {
+            scheduler.shutdown();
+            if (scheduler.awaitTermination(1, TimeUnit.SECONDS)) {
                 pods.freezeAll();
             }
         }
@@ -135,8 +150,8 @@ final class NodeAgent implements AutoCloseable {
     @Override
     public void close() throws IOException {
         operator.ifPresent(OperatorClient::close);
-        clock.shutdownNow();
-        plugin.close();
-        agent.close();
+        scheduler.shutdownNow();
+        csiServer.close();
+        voting.close();
     }
 }

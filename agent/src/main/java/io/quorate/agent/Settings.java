@@ -11,70 +11,69 @@ import java.util.Optional;
 /**
  * The agent's settings, read once in {@code main}.
  *
- * @param node its name in the cluster
- * @param address where the other nodes' agents reach it
- * @param folder on the node's disk; what stands there outlasts a boot
- * @param permits a folder in memory, which the guard reads
- * @param kubelet the kubelet's folder
- * @param controlGroups where they are mounted
- * @param operator where it is told what there is to do; empty if somebody else writes that into its folder
- * @param identity the folder with the token and the certificates for it
- * @param shutdownTimeout how long it goes on after it was told to end, if nobody follows it
+ * @param node the name of this node
+ * @param address the UDP address on which other agents reach this one
+ * @param stateDirectory a directory on the node's disk, for state that must survive a reboot
+ * @param permitDirectory a directory on a memory file system, shared with the guard
+ * @param kubeletDirectory the kubelet's {@code --root-dir}
+ * @param cgroupRoot the mount point of the cgroup file system
+ * @param operator the URL of the operator's endpoint for agents; if empty, the agent uses only the assignments that are already stored
+ * @param identityDirectory the directory with the service account token and the operator's CA bundle
+ * @param shutdownTimeout how long the agent keeps running after SIGTERM if no successor process appears
  */
-record Settings(String node, InetSocketAddress address, Path folder, Path permits, Path kubelet, Path controlGroups,
-        Optional<URI> operator, Path identity, Duration shutdownTimeout) {
+record Settings(String node, InetSocketAddress address, Path stateDirectory, Path permitDirectory, Path kubeletDirectory,
+        Path cgroupRoot, Optional<URI> operator, Path identityDirectory, Duration shutdownTimeout) {
 
     /**
-     * From environment variables {@code QUORATE_*}.
+     * Reads the environment variables {@code QUORATE_*}.
      *
-     * @throws IllegalArgumentException naming variable, value and remedy
+     * @throws IllegalArgumentException if a variable is invalid; the message names the variable, its value and the remedy
      */
     static Settings from(Map<String, String> env) {
         var node = env.getOrDefault("QUORATE_NODE", "");
-        check(!node.isBlank(), "QUORATE_NODE", node, "names no node; set it to spec.nodeName");
+        check(!node.isBlank(), "QUORATE_NODE", node, "is not a node name; set it to spec.nodeName");
         return new Settings(node,
-                new InetSocketAddress(address(env.getOrDefault("QUORATE_ADDRESS", "")),
+                new InetSocketAddress(ipAddress(env.getOrDefault("QUORATE_ADDRESS", "")),
                         number(env, "QUORATE_PORT", "7412", 65_535)),
-                folder(env, "QUORATE_FOLDER", "/var/lib/quorate"), folder(env, "QUORATE_PERMITS", "/run/quorate"),
-                folder(env, "QUORATE_KUBELET_FOLDER", "/var/lib/kubelet"),
-                folder(env, "QUORATE_CONTROL_GROUPS", "/sys/fs/cgroup"),
-                Optional.ofNullable(env.get("QUORATE_OPERATOR")).map(Settings::operator),
-                folder(env, "QUORATE_IDENTITY", "/var/run/secrets/quorate"),
+                directory(env, "QUORATE_FOLDER", "/var/lib/quorate"), directory(env, "QUORATE_PERMITS", "/run/quorate"),
+                directory(env, "QUORATE_KUBELET_FOLDER", "/var/lib/kubelet"),
+                directory(env, "QUORATE_CONTROL_GROUPS", "/sys/fs/cgroup"),
+                Optional.ofNullable(env.get("QUORATE_OPERATOR")).map(Settings::operatorUrl),
+                directory(env, "QUORATE_IDENTITY", "/var/run/secrets/quorate"),
                 Duration.ofSeconds(number(env, "QUORATE_PATIENCE", "30", 86_400)));
     }
 
-    private static InetAddress address(String value) {
+    private static InetAddress ipAddress(String value) {
         try {
             return InetAddress.ofLiteral(value);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "QUORATE_ADDRESS=" + value + " is no IP address; set it to status.hostIP",
-                    e);
+                    "QUORATE_ADDRESS=" + value + " is not an IP address; set it to status.hostIP", e);
         }
     }
 
-    private static URI operator(String value) {
+    private static URI operatorUrl(String value) {
         check(value.matches("https://\\S+/\\S+"), "QUORATE_OPERATOR", value,
-                "is no address; write for example https://quorate.quorate-system.svc/agents");
+                "is not an HTTPS URL with a path; use a URL such as https://quorate-agents.quorate-system.svc/agents");
         return URI.create(value);
     }
 
-    private static int number(Map<String, String> env, String name, String otherwise, int most) {
-        var value = env.getOrDefault(name, otherwise);
-        check(value.matches("\\d{1,5}") && Integer.parseInt(value) <= most, name, value,
-                "is no number from 0 to " + most);
+    private static int number(Map<String, String> env, String name, String defaultValue, int max) {
+        var value = env.getOrDefault(name, defaultValue);
+        check(value.matches("\\d{1,5}") && Integer.parseInt(value) <= max, name, value,
+                "is not a whole number from 0 to " + max);
         return Integer.parseInt(value);
     }
 
-    private static Path folder(Map<String, String> env, String name, String otherwise) {
-        var value = env.getOrDefault(name, otherwise);
-        check(value.startsWith("/"), name, value, "is no whole path; write for example " + otherwise);
+    private static Path directory(Map<String, String> env, String name, String defaultValue) {
+        var value = env.getOrDefault(name, defaultValue);
+        check(value.startsWith("/"), name, value, "is not an absolute path; use a path such as " + defaultValue);
         return Path.of(value);
     }
 
-    private static void check(boolean good, String name, String value, String remedy) {
-        if (!good) {
-            throw new IllegalArgumentException(name + "=" + value + " " + remedy);
+    private static void check(boolean valid, String name, String value, String problem) {
+        if (!valid) {
+            throw new IllegalArgumentException(name + "=" + value + " " + problem);
         }
     }
 }

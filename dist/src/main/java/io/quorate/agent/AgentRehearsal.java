@@ -1,13 +1,13 @@
 package io.quorate.agent;
 
-import com.google.protobuf.UnknownFieldSet.Field;
 import io.grpc.CallOptions;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
-import io.quorate.agent.csi.CsiNodeServer;
-import io.quorate.agent.csi.Message;
+import io.quorate.agent.csi.UnaryService;
+import io.quorate.agent.csi.proto.Csi.NodePublishVolumeRequest;
+import io.quorate.agent.csi.proto.Csi.NodePublishVolumeResponse;
 import io.quorate.agent.host.BootClock;
 import io.quorate.agent.sync.AssignmentStore;
 import io.quorate.agent.vote.VoterStateStore;
@@ -32,82 +32,82 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Everybody whom an agent talks with: two other nodes, a kubelet that starts a pod, and an operator. The agent itself is a process
- * of its own, so that Java notes for the agent's AOT cache what an agent does, and nothing else.
+ * Drives the training run for the agent's AOT cache. It plays two peers, a kubelet that starts a pod, and an operator. The agent runs in
+ * a child process, so that the cache contains only the classes that an agent loads.
  */
 final class AgentRehearsal {
 
-    /** Some rounds of votes. */
-    private static final Duration LONG_ENOUGH = Duration.ofSeconds(4);
-    private static final String POD = "8a7d";
+    /** Long enough for several voting rounds. */
+    private static final Duration RUN_TIME = Duration.ofSeconds(4);
+    private static final String POD_UID = "8a7d";
+    private static final int EXIT_ON_SIGTERM = 143;
 
     private AgentRehearsal() {}
 
-    /** @param agent how it is started */
-    public static void main(String[] agent) throws IOException, InterruptedException, GeneralSecurityException {
-        var folder = Files.createTempDirectory("agent");
-        var group = Files.createDirectories(folder.resolve("control-groups/pod" + POD));
-        Files.writeString(group.resolve("cgroup.freeze"), "0");
-        var home = folder.resolve("home");
-        try (var w2 = voter(folder.resolve("w2"));
-                var w3 = voter(folder.resolve("w3"));
-                var operator = new RehearsalOperator(Files.createDirectories(folder.resolve("identity")))) {
-            var address = free();
-            var duty = duty(Map.of(member(home), address, w2.self(), w2.address(), w3.self(), w3.address()));
-            new AssignmentStore(home.resolve("duties")).put(duty);
-            w2.assign(duty);
-            w3.assign(duty);
+    /** @param agentCommand the command line that starts the agent */
+    public static void main(String[] agentCommand) throws IOException, InterruptedException, GeneralSecurityException {
+        var root = Files.createTempDirectory("agent");
+        var cgroup = Files.createDirectories(root.resolve("cgroups/pod" + POD_UID));
+        Files.writeString(cgroup.resolve("cgroup.freeze"), "0");
+        var stateDirectory = root.resolve("w1");
+        try (var w2 = startPeer(root.resolve("w2"));
+                var w3 = startPeer(root.resolve("w3"));
+                var operator = new RehearsalOperator(Files.createDirectories(root.resolve("identity")))) {
+            var address = freeAddress();
+            var assignment = assignment(
+                    Map.of(createMember(stateDirectory), address, w2.self(), w2.address(), w3.self(), w3.address()));
+            new AssignmentStore(stateDirectory.resolve("duties")).put(assignment);
+            w2.assign(assignment);
+            w3.assign(assignment);
 
-            var command = new ProcessBuilder(agent).inheritIO();
+            var command = new ProcessBuilder(agentCommand).inheritIO();
             command.environment().putAll(Map.of("QUORATE_NODE", "w1", "QUORATE_ADDRESS", "127.0.0.1",
-                    "QUORATE_PORT", String.valueOf(address.getPort()), "QUORATE_FOLDER", home.toString(),
-                    "QUORATE_PERMITS", folder + "/permits", "QUORATE_KUBELET_FOLDER", folder.toString(),
-                    "QUORATE_CONTROL_GROUPS", folder + "/control-groups", "QUORATE_IDENTITY", folder + "/identity",
-                    "QUORATE_OPERATOR", operator.address(), "QUORATE_PATIENCE", "0"));
+                    "QUORATE_PORT", String.valueOf(address.getPort()), "QUORATE_FOLDER", stateDirectory.toString(),
+                    "QUORATE_PERMITS", root + "/permits", "QUORATE_KUBELET_FOLDER", root.toString(),
+                    "QUORATE_CONTROL_GROUPS", root + "/cgroups", "QUORATE_IDENTITY", root + "/identity",
+                    "QUORATE_OPERATOR", operator.url(), "QUORATE_PATIENCE", "0"));
             var process = command.start();
-            startPod(folder);
-            Thread.sleep(LONG_ENOUGH);
+            publishVolume(root);
+            Thread.sleep(RUN_TIME);
             process.destroy();
-            System.exit(process.waitFor() == 143 ? 0 : 1);
+            System.exit(process.waitFor() == EXIT_ON_SIGTERM ? 0 : 1);
         }
     }
 
-    private static InetSocketAddress free() throws IOException {
+    private static InetSocketAddress freeAddress() throws IOException {
         try (var socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             return (InetSocketAddress) socket.getLocalSocketAddress();
         }
     }
 
-    private static Member member(Path home) throws IOException {
-        try (var open = VoterStateStore.open(home, "w1")) {
-            return open.self();
+    private static Member createMember(Path stateDirectory) throws IOException {
+        try (var store = VoterStateStore.open(stateDirectory, "w1")) {
+            return store.self();
         }
     }
 
-    private static VotingService voter(Path home) throws IOException {
-        return new VotingService(VoterStateStore.open(home, home.getFileName().toString()), BootClock::uptime,
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    private static VotingService startPeer(Path stateDirectory) throws IOException {
+        return new VotingService(VoterStateStore.open(stateDirectory, stateDirectory.getFileName().toString()),
+                BootClock::uptime, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
 
-    private static Assignment duty(Map<Member, InetSocketAddress> owners) {
-        return new Assignment(UUID.randomUUID().toString(), "shop/orders-db", "secret", owners, 1,
-                Optional.of(new VotingConfig(1, List.copyOf(owners.keySet()), LeaseTiming.of(Duration.ofSeconds(8)))),
-                false, 0,
-                Map.of(),
-                Set.of(POD));
+    private static Assignment assignment(Map<Member, InetSocketAddress> peers) {
+        var config = new VotingConfig(1, List.copyOf(peers.keySet()), LeaseTiming.of(Duration.ofSeconds(8)));
+        return new Assignment(UUID.randomUUID().toString(), "shop/orders-db", "secret", peers, 1, Optional.of(config), false, 0,
+                Map.of(), Set.of(POD_UID));
     }
 
-    /** As a kubelet does, which waits for the votes. */
-    private static void startPod(Path kubelet) {
+    /** Makes the kubelet's CSI call, which returns when the agent has a majority of votes. */
+    private static void publishVolume(Path kubeletDirectory) {
         var channel = NettyChannelBuilder
-                .forAddress(UnixDomainSocketAddress.of(kubelet.resolve("plugins/quorate.io/csi.sock")))
+                .forAddress(UnixDomainSocketAddress.of(kubeletDirectory.resolve("plugins/quorate.io/csi.sock")))
                 .channelType(NioDomainSocketChannel.class).eventLoopGroup(new NioEventLoopGroup(1)).usePlaintext()
                 .build();
-        var pod = Message.EMPTY.with(1, "csi.storage.k8s.io/pod.uid").with(2, POD);
-        var volume = new Message(Message.EMPTY
-                .with(4, kubelet + "/pods/" + POD + "/volumes/kubernetes.io~csi/votes/mount").fields().toBuilder()
-                .mergeField(8, Field.newBuilder().addLengthDelimited(pod.fields().toByteString()).build()).build());
-        ClientCalls.blockingUnaryCall(channel, CsiNodeServer.descriptor("csi.v1.Node/NodePublishVolume"),
-                CallOptions.DEFAULT.withWaitForReady(), volume);
+        var request = NodePublishVolumeRequest.newBuilder()
+                .setTargetPath(kubeletDirectory + "/pods/" + POD_UID + "/volumes/kubernetes.io~csi/votes/mount")
+                .putVolumeContext("csi.storage.k8s.io/pod.uid", POD_UID).build();
+        ClientCalls.blockingUnaryCall(channel, UnaryService.descriptor("csi.v1.Node/NodePublishVolume",
+                NodePublishVolumeRequest.parser(), NodePublishVolumeResponse.parser()),
+                CallOptions.DEFAULT.withWaitForReady(), request);
     }
 }

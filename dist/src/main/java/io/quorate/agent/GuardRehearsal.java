@@ -7,32 +7,32 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** What a node's guard does. While it runs Java notes what to keep in the guard's AOT cache: the less, the smaller the guard. */
+/** The training run for the guard's AOT cache. It loads as few classes as possible, because each one adds to the guard's memory. */
 final class GuardRehearsal {
 
-    /** Ten rounds; in the second half the pod is halted. */
-    private static final Duration LONG_ENOUGH = Duration.ofSeconds(1);
+    /** Ten checks. The permit expires halfway, so the run includes freezing a cgroup. */
+    private static final Duration RUN_TIME = Duration.ofSeconds(1);
 
     private GuardRehearsal() {}
 
-    /** Argument: a folder for it. */
+    /** @param args a scratch directory */
     public static void main(String[] args) throws IOException {
         var permits = Files.createDirectories(Path.of(args[0], "permits"));
-        var permit = new Permit("3f0c", 1, BootClock.bootId(), BootClock.uptime().plus(LONG_ENOUGH.dividedBy(2)), false);
+        var permit = new Permit("3f0c", 1, BootClock.bootId(), BootClock.uptime().plus(RUN_TIME.dividedBy(2)), false);
         Files.writeString(permits.resolve("8a7d"), permit.format());
-        var group = Files.createDirectories(Path.of(args[0], "control-groups", "pod8a7d"));
-        Files.writeString(group.resolve("cgroup.freeze"), "0");
-        new Thread(GuardRehearsal::end).start();
-        Guard.main(new String[]{permits.toString(), group.getParent().toString()});
+        var cgroup = Files.createDirectories(Path.of(args[0], "control-groups", "pod8a7d"));
+        Files.writeString(cgroup.resolve("cgroup.freeze"), "0");
+        new Thread(GuardRehearsal::haltAfterRunTime).start();
+        Guard.main(new String[]{permits.toString(), cgroup.getParent().toString()});
     }
 
-    private static void end() {
+    private static void haltAfterRunTime() {
         try {
-            Thread.sleep(LONG_ENOUGH);
+            Thread.sleep(RUN_TIME);
         } catch (InterruptedException _) {
-            // It ends a little earlier.
+            // The training run ends early.
         }
-        // An exit would load what logs it.
+        // System.exit would load the logging classes.
         Runtime.getRuntime().halt(0);
     }
 }

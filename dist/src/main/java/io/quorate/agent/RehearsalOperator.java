@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/** Where an agent hears each second that there is nothing new. */
+/** An HTTPS endpoint that completes each of the agent's long polls after one second, without assignments. */
 final class RehearsalOperator implements AutoCloseable {
 
     private static final String PASSWORD = "rehearsal";
 
     private final HttpsServer server;
 
-    /** @param identity the folder of the agent's token, and of the certificate by which it trusts this operator */
+    /** @param identity the directory to which the agent's token and CA bundle are written */
     RehearsalOperator(Path identity) throws IOException, InterruptedException, GeneralSecurityException {
         var store = identity.resolve("operator.p12");
         keytool(store, "-genkeypair", "-keyalg", "EC", "-dname", "CN=operator");
@@ -37,7 +37,7 @@ final class RehearsalOperator implements AutoCloseable {
         context.init(keys.getKeyManagers(), null, null);
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(context));
-        server.createContext("/agents", RehearsalOperator::answer);
+        server.createContext("/agents", RehearsalOperator::respond);
         server.start();
     }
 
@@ -47,24 +47,24 @@ final class RehearsalOperator implements AutoCloseable {
                 List.of("-keystore", store.toString(), "-storepass", PASSWORD, "-alias", "operator"))
                 .flatMap(List::stream).toList()).inheritIO().start();
         if (process.waitFor() != 0) {
-            throw new IOException("keytool makes no certificate");
+            throw new IOException("Cannot create the certificate for the training run: keytool failed");
         }
     }
 
-    private static void answer(HttpExchange exchange) throws IOException {
+    private static void respond(HttpExchange exchange) throws IOException {
         try (exchange) {
             exchange.getRequestBody().readAllBytes();
             Thread.sleep(1000);
-            var answer = Json.write(new SyncResponse("1", null, List.of(), List.of(), List.of()))
+            var body = Json.write(new SyncResponse("1", null, List.of(), List.of(), List.of()))
                     .getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(200, answer.length);
-            exchange.getResponseBody().write(answer);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    String address() { return "https://127.0.0.1:" + server.getAddress().getPort() + "/agents"; }
+    String url() { return "https://127.0.0.1:" + server.getAddress().getPort() + "/agents"; }
 
     @Override
     public void close() { server.stop(0); }

@@ -8,14 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What the operator and the commands begin with, as far as it needs no API server. While it runs Java notes what to keep in
- * the package's AOT cache.
+ * The training run for the AOT cache of the operator and the command line. It runs the part of their startup that needs no API server.
  */
 final class Rehearsal {
 
     private Rehearsal() {}
 
-    /** @param manifests files that are read as the API server's answers are */
+    /** @param manifests files to deserialise, in place of responses from the API server */
     public static void main(String[] manifests) throws IOException {
         try (var client = Connection.to(Config.empty()).build()) {
             for (var manifest : manifests) {

@@ -20,7 +20,7 @@ class ChartReadmeTest {
     private static final Pattern ROW = Pattern.compile("\\| `([^`]+)` \\| `([^`]+)` \\|.*");
 
     @Test
-    void its_table_has_every_value_with_its_default() throws IOException {
+    void the_table_lists_every_value_with_its_default() throws IOException {
         var table = new LinkedHashMap<String, JsonNode>();
         for (var line : Files.readAllLines(CHART.resolve("README.md"))) {
             var row = ROW.matcher(line);
@@ -33,7 +33,7 @@ class ChartReadmeTest {
                 values("", YAML.readTree(CHART.resolve("values.yaml").toFile())));
     }
 
-    /** By their paths, as {@code --set} wants them. */
+    /** Returns the leaf values by their dotted paths, as {@code --set} takes them. */
     private static Map<String, JsonNode> values(String path, JsonNode value) {
         if (!value.isObject() || value.isEmpty()) {
             return Map.of(path, value);

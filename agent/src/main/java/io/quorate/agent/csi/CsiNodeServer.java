@@ -1,14 +1,29 @@
 package io.quorate.agent.csi;
 
-import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyServerBuilder;
-import io.grpc.stub.ServerCalls;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
+import io.quorate.agent.csi.proto.Csi.GetPluginCapabilitiesRequest;
+import io.quorate.agent.csi.proto.Csi.GetPluginCapabilitiesResponse;
+import io.quorate.agent.csi.proto.Csi.GetPluginInfoRequest;
+import io.quorate.agent.csi.proto.Csi.GetPluginInfoResponse;
+import io.quorate.agent.csi.proto.Csi.NodeGetCapabilitiesRequest;
+import io.quorate.agent.csi.proto.Csi.NodeGetCapabilitiesResponse;
+import io.quorate.agent.csi.proto.Csi.NodeGetInfoRequest;
+import io.quorate.agent.csi.proto.Csi.NodeGetInfoResponse;
+import io.quorate.agent.csi.proto.Csi.NodePublishVolumeRequest;
+import io.quorate.agent.csi.proto.Csi.NodePublishVolumeResponse;
+import io.quorate.agent.csi.proto.Csi.NodeUnpublishVolumeRequest;
+import io.quorate.agent.csi.proto.Csi.NodeUnpublishVolumeResponse;
+import io.quorate.agent.csi.proto.Csi.ProbeRequest;
+import io.quorate.agent.csi.proto.Csi.ProbeResponse;
+import io.quorate.agent.csi.proto.PluginRegistration.InfoRequest;
+import io.quorate.agent.csi.proto.PluginRegistration.PluginInfo;
+import io.quorate.agent.csi.proto.PluginRegistration.RegistrationStatus;
+import io.quorate.agent.csi.proto.PluginRegistration.RegistrationStatusResponse;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Files;
@@ -25,163 +40,143 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where a kubelet asks before it starts a pod: it starts no container before all volumes are there, and the one of this plugin is
- * there as soon as the pod may run. In it is {@code epoch}, which storage can tell instances apart by.
- *
- * <p>Of CSI, as much as volumes that live with their pod need; all methods and fields have the numbers and names of its version 1.
+ * A CSI node plugin for inline ephemeral volumes. The kubelet starts no container before all volumes of the pod are published, and this
+ * plugin publishes its volume only when the {@link StartGate} admits the pod. The volume contains one file, {@code epoch}, which the
+ * workload can pass to its storage as a fencing token.
  */
 public final class CsiNodeServer implements AutoCloseable {
 
-    /** As CSIDriver, and in pods. */
+    /** The name of the CSIDriver object, which pods refer to in their volume. */
     static final String DRIVER = "quorate.io";
 
     private static final Logger LOG = LoggerFactory.getLogger(CsiNodeServer.class);
-    private static final String POD_UID = "csi.storage.k8s.io/pod.uid";
-    private static final Pattern POD = Pattern.compile("/pods/([^/]+)/volumes/");
-    private static final String EPOCH = "epoch";
-    private static final String HALF = ".epoch";
+    private static final String POD_UID_KEY = "csi.storage.k8s.io/pod.uid";
+    private static final Pattern POD_UID_IN_PATH = Pattern.compile("/pods/([^/]+)/volumes/");
+    private static final String EPOCH_FILE = "epoch";
+    private static final String TEMPORARY_EPOCH_FILE = ".epoch";
 
     private final String node;
-    private final Path kubelet;
+    private final Path kubeletDirectory;
     private final StartGate gate;
-    private final NioEventLoopGroup network = new NioEventLoopGroup(1);
-    private final ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor();
+    private final NioEventLoopGroup eventLoop = new NioEventLoopGroup(1);
+    private final ExecutorService callExecutor = Executors.newVirtualThreadPerTaskExecutor();
     private final List<Server> servers;
 
-    private interface Answer {
-        Message to(Message request) throws IOException, InterruptedException;
-    }
-
     /**
-     * Who listened on these sockets before is asked no more.
+     * Starts serving, and replaces the sockets of a previous agent process.
      *
-     * @param kubelet the folder of the kubelet, which is the same for it and for this process
+     * @param kubeletDirectory the kubelet's {@code --root-dir}, which this process must see at the same path as the kubelet does
      */
-    public CsiNodeServer(String node, Path kubelet, StartGate gate) throws IOException {
+    public CsiNodeServer(String node, Path kubeletDirectory, StartGate gate) throws IOException {
         this.node = node;
-        this.kubelet = kubelet;
+        this.kubeletDirectory = kubeletDirectory;
         this.gate = gate;
-        var socket = kubelet.resolve("plugins/" + DRIVER + "/csi.sock");
-        // The kubelet finds the second one, and there the way to the first.
-        servers = List.of(serve(socket, identity(), volumes()),
-                serve(kubelet.resolve("plugins_registry/" + DRIVER + "-reg.sock"), registration(socket)));
+        var csiSocket = kubeletDirectory.resolve("plugins/" + DRIVER + "/csi.sock");
+        // The kubelet watches plugins_registry, and learns the path of the CSI socket from the registration service.
+        servers = List.of(serve(csiSocket, identityService(), nodeService()),
+                serve(kubeletDirectory.resolve("plugins_registry/" + DRIVER + "-reg.sock"), registrationService(csiSocket)));
     }
 
-    private static ServerServiceDefinition identity() {
-        return service("csi.v1.Identity", List.of(
-                new Method("GetPluginInfo", _ -> Message.EMPTY.with(1, DRIVER).with(2, "1")),
-                new Method("GetPluginCapabilities", _ -> Message.EMPTY),
-                new Method("Probe", _ -> Message.EMPTY)));
+    private static ServerServiceDefinition identityService() {
+        return new UnaryService("csi.v1.Identity")
+                .add("GetPluginInfo", GetPluginInfoRequest.parser(), GetPluginInfoResponse.parser(),
+                        _ -> GetPluginInfoResponse.newBuilder().setName(DRIVER).setVendorVersion("1").build())
+                .add("GetPluginCapabilities", GetPluginCapabilitiesRequest.parser(), GetPluginCapabilitiesResponse.parser(),
+                        _ -> GetPluginCapabilitiesResponse.getDefaultInstance())
+                .add("Probe", ProbeRequest.parser(), ProbeResponse.parser(), _ -> ProbeResponse.getDefaultInstance())
+                .build();
     }
 
-    private ServerServiceDefinition volumes() {
-        return service("csi.v1.Node", List.of(
-                new Method("NodeGetInfo", _ -> Message.EMPTY.with(1, node)),
-                new Method("NodeGetCapabilities", _ -> Message.EMPTY),
-                new Method("NodePublishVolume", this::publish),
-                new Method("NodeUnpublishVolume", this::unpublish)));
+    private ServerServiceDefinition nodeService() {
+        return new UnaryService("csi.v1.Node")
+                .add("NodeGetInfo", NodeGetInfoRequest.parser(), NodeGetInfoResponse.parser(),
+                        _ -> NodeGetInfoResponse.newBuilder().setNodeId(node).build())
+                .add("NodeGetCapabilities", NodeGetCapabilitiesRequest.parser(), NodeGetCapabilitiesResponse.parser(),
+                        _ -> NodeGetCapabilitiesResponse.getDefaultInstance())
+                .add("NodePublishVolume", NodePublishVolumeRequest.parser(), NodePublishVolumeResponse.parser(), this::publish)
+                .add("NodeUnpublishVolume", NodeUnpublishVolumeRequest.parser(), NodeUnpublishVolumeResponse.parser(),
+                        this::unpublish)
+                .build();
     }
 
-    private static ServerServiceDefinition registration(Path socket) {
-        return service("pluginregistration.Registration", List.of(
-                new Method("GetInfo", _ -> Message.EMPTY.with(1, "CSIPlugin")
-                        .with(2, DRIVER).with(3, socket.toString()).with(4, "1.0.0")),
-                new Method("NotifyRegistrationStatus", status -> {
-                    if (!status.yes(1)) {
-                        LOG.error("the kubelet does not take the plugin: {}", status.text(2));
-                    }
-                    return Message.EMPTY;
-                })));
+    private static ServerServiceDefinition registrationService(Path csiSocket) {
+        return new UnaryService("pluginregistration.Registration")
+                .add("GetInfo", InfoRequest.parser(), PluginInfo.parser(),
+                        _ -> PluginInfo.newBuilder().setType("CSIPlugin").setName(DRIVER)
+                                .setEndpoint(csiSocket.toString()).addSupportedVersions("1.0.0").build())
+                .add("NotifyRegistrationStatus", RegistrationStatus.parser(), RegistrationStatusResponse.parser(),
+                        CsiNodeServer::onRegistrationStatus)
+                .build();
     }
 
-    private Message publish(Message request) throws IOException, InterruptedException {
-        var pod = request.map(8).getOrDefault(POD_UID, "");
-        if (pod.isEmpty()) {
-            throw Status.INVALID_ARGUMENT.withDescription("no " + POD_UID + ": CSIDriver " + DRIVER
-                    + " lacks podInfoOnMount: true; install the chart again").asRuntimeException();
+    private static RegistrationStatusResponse onRegistrationStatus(RegistrationStatus status) {
+        if (!status.getPluginRegistered()) {
+            LOG.error("The kubelet rejected the CSI driver {}; pods with an agent volume cannot start on this node: {}",
+                    DRIVER, status.getError());
         }
-        var epoch = gate.awaitAdmission(pod);
+        return RegistrationStatusResponse.getDefaultInstance();
+    }
+
+    private NodePublishVolumeResponse publish(NodePublishVolumeRequest request) throws IOException, InterruptedException {
+        var podUid = request.getVolumeContextOrDefault(POD_UID_KEY, "");
+        if (podUid.isEmpty()) {
+            throw Status.INVALID_ARGUMENT.withDescription("The request has no " + POD_UID_KEY + " because CSIDriver " + DRIVER
+                    + " does not set podInfoOnMount: true; reinstall the chart").asRuntimeException();
+        }
+        var epoch = gate.awaitAdmission(podUid);
         if (epoch.isEmpty()) {
-            throw Status.UNAVAILABLE
-                    .withDescription(gate.problem().orElse("its group may not run on this node yet"))
-                    .asRuntimeException();
+            throw Status.UNAVAILABLE.withDescription("The Quorate agent cannot admit the pod yet: "
+                    + gate.problem().orElse("its group is not permitted to run on this node")).asRuntimeException();
         }
-        var volume = Files.createDirectories(volume(request, 4));
-        // What a container has put there is not followed.
-        var half = volume.resolve(HALF);
-        Files.deleteIfExists(half);
-        Files.writeString(half, epoch.getAsLong() + "\n", StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        Files.move(half, volume.resolve(EPOCH), StandardCopyOption.ATOMIC_MOVE);
-        return Message.EMPTY;
+        var volume = Files.createDirectories(volumePath(request.getTargetPath()));
+        // Create a new file and rename it, so that a symbolic link that a container has left in the volume is never followed.
+        var temporary = volume.resolve(TEMPORARY_EPOCH_FILE);
+        Files.deleteIfExists(temporary);
+        Files.writeString(temporary, epoch.getAsLong() + "\n", StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        Files.move(temporary, volume.resolve(EPOCH_FILE), StandardCopyOption.ATOMIC_MOVE);
+        return NodePublishVolumeResponse.getDefaultInstance();
     }
 
-    /** It may be asked for again, when the folder is gone already. */
-    private Message unpublish(Message request) throws IOException {
-        var volume = volume(request, 2);
-        Files.deleteIfExists(volume.resolve(HALF));
-        Files.deleteIfExists(volume.resolve(EPOCH));
+    /** Idempotent: the kubelet may repeat the call after the directory has been deleted. */
+    private NodeUnpublishVolumeResponse unpublish(NodeUnpublishVolumeRequest request) throws IOException {
+        var volume = volumePath(request.getTargetPath());
+        Files.deleteIfExists(volume.resolve(TEMPORARY_EPOCH_FILE));
+        Files.deleteIfExists(volume.resolve(EPOCH_FILE));
         Files.deleteIfExists(volume);
-        var pod = POD.matcher(volume.toString());
-        if (pod.find()) {
-            gate.podTerminated(pod.group(1));
+        // This request has no volume context, so the pod's UID comes from the path.
+        var podUid = POD_UID_IN_PATH.matcher(volume.toString());
+        if (podUid.find()) {
+            gate.podTerminated(podUid.group(1));
         }
-        return Message.EMPTY;
+        return NodeUnpublishVolumeResponse.getDefaultInstance();
     }
 
-    /** Below the kubelet's folder, whatever it asks for. */
-    private Path volume(Message request, int field) {
-        var path = Path.of(request.text(field)).normalize();
-        if (!path.startsWith(kubelet.resolve("pods"))) {
-            throw Status.INVALID_ARGUMENT.withDescription("target_path \"" + path + "\" is not below " + kubelet
-                    + "/pods: set agent.kubeletFolder to the kubelet's --root-dir").asRuntimeException();
+    /** Rejects a path outside the kubelet's pod directory. */
+    private Path volumePath(String targetPath) {
+        var path = Path.of(targetPath).normalize();
+        if (!path.startsWith(kubeletDirectory.resolve("pods"))) {
+            throw Status.INVALID_ARGUMENT.withDescription("The target_path \"" + path + "\" is outside " + kubeletDirectory
+                    + "/pods; set agent.kubeletFolder to the kubelet's --root-dir").asRuntimeException();
         }
         return path;
     }
 
-    private record Method(String name, Answer answer) {}
-
-    private static ServerServiceDefinition service(String name, List<Method> methods) {
-        var service = ServerServiceDefinition.builder(name);
-        methods.forEach(m -> service.addMethod(descriptor(name + "/" + m.name()),
-                ServerCalls.asyncUnaryCall((request, caller) -> {
-                    try {
-                        var answer = m.answer().to(request);
-                        caller.onNext(answer);
-                        caller.onCompleted();
-                    } catch (StatusRuntimeException e) {
-                        caller.onError(e);
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                        caller.onError(Status.UNAVAILABLE.withDescription("the agent ends").withCause(e).asException());
-                    } catch (IOException e) {
-                        LOG.error("{}: {}", m.name(), e.toString());
-                        caller.onError(Status.INTERNAL.withDescription(e.toString()).withCause(e).asException());
-                    }
-                })));
-        return service.build();
-    }
-
-    public static MethodDescriptor<Message, Message> descriptor(String name) {
-        return MethodDescriptor.<Message, Message>newBuilder().setType(MethodDescriptor.MethodType.UNARY)
-                .setFullMethodName(name).setRequestMarshaller(Message.FORMAT).setResponseMarshaller(Message.FORMAT)
-                .build();
-    }
-
     private Server serve(Path socket, ServerServiceDefinition... services) throws IOException {
-        // When it ends, its own name goes, and not the one that a successor may have taken. Kubelets look at no hidden files.
-        var own = Files.createDirectories(socket.getParent())
+        // Bind to a random name and rename the socket. Closing the server deletes the name that it was bound to, which must not be the
+        // one that a successor has taken over. The kubelet ignores names that begin with a dot.
+        var temporary = Files.createDirectories(socket.getParent())
                 .resolve("." + Integer.toHexString(new SecureRandom().nextInt()));
-        var server = NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(own))
-                .channelType(NioServerDomainSocketChannel.class).bossEventLoopGroup(network)
-                .workerEventLoopGroup(network).executor(calls).addServices(List.of(services)).build().start();
-        Files.move(own, socket, StandardCopyOption.ATOMIC_MOVE);
+        var server = NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(temporary))
+                .channelType(NioServerDomainSocketChannel.class).bossEventLoopGroup(eventLoop)
+                .workerEventLoopGroup(eventLoop).executor(callExecutor).addServices(List.of(services)).build().start();
+        Files.move(temporary, socket, StandardCopyOption.ATOMIC_MOVE);
         return server;
     }
 
     @Override
     public void close() {
         servers.forEach(Server::shutdownNow);
-        calls.shutdownNow();
-        network.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+        callExecutor.shutdownNow();
+        eventLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
     }
 }

@@ -7,18 +7,19 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * This node's kubelet, as far as its agent has to know of it.
+ * Detects whether this node's kubelet is running.
  *
- * @param rootDirectory its own
+ * @param rootDirectory the kubelet's {@code --root-dir}
  */
 public record Kubelet(Path rootDirectory) {
 
-    /** Whether it runs: then it listens for the plugins of devices, and for who asks what pods have of them. */
+    /** A running kubelet accepts connections on the sockets of its pod resources API and its device plugin API. */
     public boolean isRunning() {
-        return Stream.of("pod-resources", "device-plugins").anyMatch(f -> answers(rootDirectory.resolve(f + "/kubelet.sock")));
+        return Stream.of("pod-resources", "device-plugins")
+                .anyMatch(api -> acceptsConnections(rootDirectory.resolve(api + "/kubelet.sock")));
     }
 
-    private static boolean answers(Path socket) {
+    private static boolean acceptsConnections(Path socket) {
         try (var _ = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             return true;
         } catch (IOException _) {

@@ -4,20 +4,19 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Says whether a pod may start on this node. */
+/** Decides when a pod may start on this node. */
 public interface StartGate {
 
     /**
-     * Waits until it may.
+     * Blocks until the pod may start, or until a timeout.
      *
-     * @param pod its uid
-     * @return the epoch under which it runs; empty if it may not start yet, though it was waited for a while
+     * @return the epoch under which the pod runs, or empty after the timeout
      */
-    OptionalLong awaitAdmission(String pod) throws InterruptedException;
+    OptionalLong awaitAdmission(String podUid) throws InterruptedException;
 
-    /** Why no pod starts here though it may, if that was so lately. */
+    /** Returns a current or recent fault of this node that prevents permitted pods from starting. */
     Optional<String> problem();
 
-    /** The pod's containers have ended, and it is about to be gone. It is told again if that fails. */
-    void podTerminated(String pod) throws IOException;
+    /** Called when the pod's containers have terminated and its volume is removed. The kubelet retries if this throws. */
+    void podTerminated(String podUid) throws IOException;
 }

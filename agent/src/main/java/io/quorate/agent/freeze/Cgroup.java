@@ -17,172 +17,175 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
-/** The control group of a pod: all its processes, and all that will yet be started there. */
+/** The cgroup of a pod. It contains all of the pod's processes, including those that start later. */
 public sealed interface Cgroup {
 
-    /** From the root to a pod: a slice of the kubelet's own, its pods, their class, the pod. */
-    int DEPTH = 5;
+    /** The deepest level searched. A pod's cgroup may be nested in the kubelet's own slice, kubepods, and a QoS class. */
+    int MAX_DEPTH = 5;
 
-    /** Halts all processes, and those to come. They know nothing of it. */
+    /** Asks the cgroup freezer to suspend all current and future processes. The processes receive no signal. */
     void freeze() throws IOException;
 
-    /** Whether they were to be halted last, also if one of them still hangs in the kernel. */
+    /** Returns whether a freeze has been requested, even if a process that is blocked in the kernel is not frozen yet. */
     boolean isFreezeRequested() throws IOException;
 
-    /** Whether nothing runs there any more. */
+    /** Returns whether the freeze is complete. */
     boolean isFrozen() throws IOException;
 
-    /** Whether there is any process, halted or not. */
+    /** Returns whether the cgroup contains any process, frozen or not. */
     boolean isPopulated() throws IOException;
 
-    /** All go on. */
+    /** Resumes all processes. */
     void thaw() throws IOException;
 
-    /** Ends what is frozen. */
+    /** Kills all processes of a frozen cgroup. */
     void kill() throws IOException;
 
     /**
-     * Those of several pods, in one walk. A pod that has none yet is left out.
+     * Finds the cgroups of several pods in one walk of the hierarchy.
      *
-     * @param root where the control groups are mounted
-     * @param pods their uids
+     * @param root the mount point of the cgroup file system
+     * @return the cgroups by pod UID, without the pods that have no cgroup yet
      */
-    static Map<String, Cgroup> find(Path root, Set<String> pods) throws IOException {
+    static Map<String, Cgroup> find(Path root, Set<String> podUids) throws IOException {
         var found = new HashMap<String, Cgroup>();
-        // Where both versions are mounted, processes are halted by version 1.
+        // If both cgroup versions are mounted, use the freezer controller of version 1.
         var freezer = root.resolve("freezer");
-        Files.walkFileTree(Files.isDirectory(freezer) ? freezer : root, Set.of(), DEPTH, new SimpleFileVisitor<>() {
+        Files.walkFileTree(Files.isDirectory(freezer) ? freezer : root, Set.of(), MAX_DEPTH, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                // What is deepest comes as a file, whatever it is.
+                // At the maximum depth, walkFileTree reports directories as files.
                 return attributes.isDirectory() ? preVisitDirectory(file, attributes) : FileVisitResult.CONTINUE;
             }
 
             @Override
-            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-                var pod = pod(folder.getFileName().toString());
-                if (pods.contains(pod)) {
-                    at(folder).ifPresent(g -> found.put(pod, g));
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                var podUid = podUid(directory.getFileName().toString());
+                if (podUids.contains(podUid)) {
+                    at(directory).ifPresent(cgroup -> found.put(podUid, cgroup));
                 }
-                return found.size() == pods.size() ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
+                return found.size() == podUids.size() ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
             }
 
-            // Groups of others come and go.
+            // Other cgroups may be deleted during the walk.
             @Override
-            public FileVisitResult visitFileFailed(Path file, IOException why) { return FileVisitResult.CONTINUE; }
+            public FileVisitResult visitFileFailed(Path file, IOException e) { return FileVisitResult.CONTINUE; }
 
             @Override
-            public FileVisitResult postVisitDirectory(Path folder, IOException why) { return FileVisitResult.CONTINUE; }
+            public FileVisitResult postVisitDirectory(Path directory, IOException e) { return FileVisitResult.CONTINUE; }
         });
         return found;
     }
 
-    /** The kubelet has two ways to name them: {@code pod8a-7d}, and {@code kubepods-burstable-pod8a_7d.slice}. */
-    private static String pod(String folder) {
-        var name = folder.substring(folder.lastIndexOf("pod") + 3);
+    /** The cgroupfs driver names a pod's cgroup {@code pod8a-7d}, and the systemd driver {@code kubepods-burstable-pod8a_7d.slice}. */
+    private static String podUid(String directoryName) {
+        var name = directoryName.substring(directoryName.lastIndexOf("pod") + 3);
         return name.endsWith(".slice") ? name.substring(0, name.length() - 6).replace('_', '-') : name;
     }
 
-    /** Where version 1 is mounted, a pod has a folder for each controller, and one of them can halt it. */
-    private static Optional<Cgroup> at(Path folder) {
-        return Files.exists(folder.resolve(Version2.FREEZE))
-                ? Optional.of(new Version2(folder))
-                : Optional.<Cgroup>of(new Version1(folder))
-                        .filter(_ -> Files.exists(folder.resolve(Version1.STATE)));
+    /** Empty for a directory without a freezer: with cgroup v1, a pod has one directory per controller. */
+    private static Optional<Cgroup> at(Path directory) {
+        return Files.exists(directory.resolve(Version2.FREEZE_FILE))
+                ? Optional.of(new Version2(directory))
+                : Optional.<Cgroup>of(new Version1(directory))
+                        .filter(_ -> Files.exists(directory.resolve(Version1.STATE_FILE)));
     }
 
-    /** Of control groups version 2. */
-    record Version2(Path folder) implements Cgroup {
+    /** A cgroup in the unified hierarchy (cgroup v2). */
+    record Version2(Path directory) implements Cgroup {
 
-        private static final String FREEZE = "cgroup.freeze";
+        private static final String FREEZE_FILE = "cgroup.freeze";
 
         @Override
-        public void freeze() throws IOException { write(FREEZE, "1"); }
+        public void freeze() throws IOException { write(FREEZE_FILE, "1"); }
 
         @Override
         public boolean isFreezeRequested() throws IOException {
-            return Files.readString(folder.resolve(FREEZE)).strip().equals("1");
+            return Files.readString(directory.resolve(FREEZE_FILE)).strip().equals("1");
         }
 
         @Override
-        public boolean isFrozen() throws IOException { return is("frozen 1"); }
+        public boolean isFrozen() throws IOException { return hasEvent("frozen 1"); }
 
         @Override
-        public boolean isPopulated() throws IOException { return is("populated 1"); }
+        public boolean isPopulated() throws IOException { return hasEvent("populated 1"); }
 
-        private boolean is(String event) throws IOException {
-            return Files.readAllLines(folder.resolve("cgroup.events")).contains(event);
+        private boolean hasEvent(String event) throws IOException {
+            return Files.readAllLines(directory.resolve("cgroup.events")).contains(event);
         }
 
         @Override
-        public void thaw() throws IOException { write(FREEZE, "0"); }
+        public void thaw() throws IOException { write(FREEZE_FILE, "0"); }
 
         @Override
         public void kill() throws IOException { write("cgroup.kill", "1"); }
 
         private void write(String file, String value) throws IOException {
-            Files.writeString(folder.resolve(file), value, StandardOpenOption.WRITE);
+            Files.writeString(directory.resolve(file), value, StandardOpenOption.WRITE);
         }
     }
 
-    /** Of version 1, where a process that is killed dies only once it is thawed. It needs the machine's process ids. */
-    record Version1(Path folder) implements Cgroup {
+    /**
+     * A cgroup of the v1 freezer controller. Version 1 has no {@code cgroup.kill}, so the caller must be in the host's PID namespace to send
+     * SIGKILL, and a killed process exits only after the cgroup is thawed.
+     */
+    record Version1(Path directory) implements Cgroup {
 
-        private static final String STATE = "freezer.state";
-        /** So often it looks whether what was killed has ended: that takes no time, unless the kernel holds it. */
-        private static final int LOOKS = 20;
-        private static final Duration PAUSE = Duration.ofMillis(1);
-
-        @Override
-        public void freeze() throws IOException { write("FROZEN"); }
-
-        @Override
-        public boolean isFreezeRequested() throws IOException { return !state().equals("THAWED"); }
+        private static final String STATE_FILE = "freezer.state";
+        /** A killed process exits at once unless it is blocked in the kernel, so a short wait is enough. */
+        private static final int MAX_EXIT_POLLS = 20;
+        private static final Duration EXIT_POLL_INTERVAL = Duration.ofMillis(1);
 
         @Override
-        public boolean isFrozen() throws IOException { return state().equals("FROZEN"); }
+        public void freeze() throws IOException { writeState("FROZEN"); }
 
         @Override
-        public boolean isPopulated() throws IOException { return !processes().isEmpty(); }
+        public boolean isFreezeRequested() throws IOException { return !readState().equals("THAWED"); }
 
         @Override
-        public void thaw() throws IOException { write("THAWED"); }
+        public boolean isFrozen() throws IOException { return readState().equals("FROZEN"); }
+
+        @Override
+        public boolean isPopulated() throws IOException { return !processIds().isEmpty(); }
+
+        @Override
+        public void thaw() throws IOException { writeState("THAWED"); }
 
         @Override
         public void kill() throws IOException {
-            var all = processes();
-            for (var pid : all) {
+            var pids = processIds();
+            for (var pid : pids) {
                 var process = ProcessHandle.of(pid);
                 if (process.isEmpty() || !process.get().destroyForcibly()) {
-                    throw new IOException("process " + pid + " can't be killed");
+                    throw new IOException("Cannot send SIGKILL to process " + pid + " in cgroup " + directory);
                 }
             }
-            if (!all.isEmpty()) {
+            if (!pids.isEmpty()) {
                 thaw();
-                for (var look = 0; look < LOOKS && !Collections.disjoint(processes(), all); look++) {
-                    LockSupport.parkNanos(PAUSE.toNanos());
+                for (var poll = 0; poll < MAX_EXIT_POLLS && !Collections.disjoint(processIds(), pids); poll++) {
+                    LockSupport.parkNanos(EXIT_POLL_INTERVAL.toNanos());
                 }
-                // A container that is started there meanwhile is not to run.
+                // Freeze the cgroup again, so that a container that the kubelet restarts does not run.
                 freeze();
             }
         }
 
-        private Set<Long> processes() throws IOException {
-            var all = new HashSet<Long>();
-            try (var below = Files.walk(folder)) {
-                for (var file : below.filter(f -> f.endsWith("cgroup.procs")).toList()) {
-                    Files.readAllLines(file).forEach(pid -> all.add(Long.parseLong(pid)));
+        private Set<Long> processIds() throws IOException {
+            var pids = new HashSet<Long>();
+            try (var descendants = Files.walk(directory)) {
+                for (var file : descendants.filter(f -> f.endsWith("cgroup.procs")).toList()) {
+                    Files.readAllLines(file).forEach(pid -> pids.add(Long.parseLong(pid)));
                 }
             } catch (UncheckedIOException e) {
                 throw e.getCause();
             }
-            return all;
+            return pids;
         }
 
-        private String state() throws IOException { return Files.readString(folder.resolve(STATE)).strip(); }
+        private String readState() throws IOException { return Files.readString(directory.resolve(STATE_FILE)).strip(); }
 
-        private void write(String state) throws IOException {
-            Files.writeString(folder.resolve(STATE), state, StandardOpenOption.WRITE);
+        private void writeState(String state) throws IOException {
+            Files.writeString(directory.resolve(STATE_FILE), state, StandardOpenOption.WRITE);
         }
     }
 }

@@ -18,29 +18,29 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The pods of groups that were started on this node, each with its permit, in files: the agent writes them, the guard reads them.
- * Their folder is best kept in memory, where no slow disk holds them up.
+ * The permits of the pods that were admitted on this node, one file per pod UID. The agent writes the files and the guard reads them.
+ * The directory belongs on a memory file system, where a slow disk cannot delay a renewal.
  */
 public final class PermitStore {
 
-    private static final String HALF = ".half";
+    private static final String TEMPORARY_SUFFIX = ".half";
 
-    private final Path folder;
-    private final Consumer<String> troubles;
-    /** An agent that is being replaced writes them, too. */
-    private final String half = "." + ProcessHandle.current().pid() + HALF;
+    private final Path directory;
+    private final Consumer<String> errors;
+    /** Contains the process ID, because an agent that is being replaced may still write to the same directory. */
+    private final String ownTemporarySuffix = "." + ProcessHandle.current().pid() + TEMPORARY_SUFFIX;
 
-    /** @param troubles is told of permits that can't be read */
-    public PermitStore(Path folder, Consumer<String> troubles) throws IOException {
-        this.folder = Files.createDirectories(folder);
-        this.troubles = troubles;
+    /** @param errors receives a message for each permit file that cannot be read */
+    public PermitStore(Path directory, Consumer<String> errors) throws IOException {
+        this.directory = Files.createDirectories(directory);
+        this.errors = errors;
     }
 
-    /** Whoever reads meanwhile sees the one before, or this one. */
-    public synchronized void put(String pod, Permit permit) throws IOException {
-        var file = folder.resolve(pod);
+    /** Replaces the permit with an atomic rename. If the file system is full, overwrites an existing permit in place. */
+    public synchronized void put(String podUid, Permit permit) throws IOException {
+        var file = directory.resolve(podUid);
         try {
-            Files.move(Files.writeString(folder.resolve(pod + half), permit.format()), file,
+            Files.move(Files.writeString(directory.resolve(podUid + ownTemporarySuffix), permit.format()), file,
                     StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             if (!Files.exists(file)) {
@@ -50,7 +50,10 @@ public final class PermitStore {
         }
     }
 
-    /** That needs no room. Whoever reads meanwhile sees none, and never one that holds for too long. */
+    /**
+     * Needs no free space. Blanks the file first, so that a concurrent reader may see an invalid permit, but never a mix of two permits
+     * that expires too late.
+     */
     private static void overwrite(Path file, String text) throws IOException {
         try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.write(bytes(" ".repeat((int) channel.size())), 0);
@@ -61,47 +64,47 @@ public final class PermitStore {
 
     private static ByteBuffer bytes(String text) { return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)); }
 
-    /** Why no other pod can get one, if that is so. */
+    /** Returns why no permit can be created for another pod, or empty if one can. */
     public Optional<String> problem() {
-        return DiskSpace.problem(folder);
+        return DiskSpace.problem(directory);
     }
 
-    /** The same, unless the pod has ended meanwhile. */
-    public synchronized void renew(String pod, Permit permit) throws IOException {
-        if (Files.exists(folder.resolve(pod))) {
-            put(pod, permit);
+    /** Replaces an existing permit. Does nothing if the pod has terminated and its permit has been removed. */
+    public synchronized void renew(String podUid, Permit permit) throws IOException {
+        if (Files.exists(directory.resolve(podUid))) {
+            put(podUid, permit);
         }
     }
 
-    /** The pod has ended. */
-    public synchronized void remove(String pod) throws IOException {
-        Files.deleteIfExists(folder.resolve(pod));
+    /** Removes the permit of a pod that has terminated. */
+    public synchronized void remove(String podUid) throws IOException {
+        Files.deleteIfExists(directory.resolve(podUid));
     }
 
     /**
-     * By the pods' uids. Whose permit can't be read has none.
+     * Returns the permits by pod UID. The value is empty for a pod whose file is unreadable or malformed.
      *
-     * @throws IOException if nobody can tell which pods there are
+     * @throws IOException if the directory cannot be listed
      */
     public Map<String, Optional<Permit>> readAll() throws IOException {
-        var all = new TreeMap<String, Optional<Permit>>();
-        try (var files = Files.newDirectoryStream(folder)) {
+        var permits = new TreeMap<String, Optional<Permit>>();
+        try (var files = Files.newDirectoryStream(directory)) {
             for (var file : files) {
-                var pod = file.getFileName().toString();
-                if (!pod.endsWith(HALF)) {
+                var podUid = file.getFileName().toString();
+                if (!podUid.endsWith(TEMPORARY_SUFFIX)) {
                     try {
-                        all.put(pod, Permit.parse(Files.readString(file)));
+                        permits.put(podUid, Permit.parse(Files.readString(file)));
                     } catch (NoSuchFileException _) {
-                        // It has ended.
+                        // The pod has terminated since the directory was listed.
                     } catch (IOException e) {
-                        troubles.accept("permit of pod " + pod + ": " + e);
-                        all.put(pod, Optional.empty());
+                        errors.accept("Cannot read the permit of pod " + podUid + "; treating it as expired: " + e);
+                        permits.put(podUid, Optional.empty());
                     }
                 }
             }
         } catch (DirectoryIteratorException e) {
             throw e.getCause();
         }
-        return all;
+        return permits;
     }
 }

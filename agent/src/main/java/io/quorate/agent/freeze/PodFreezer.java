@@ -14,155 +14,165 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Halts the processes of each pod whose permit has run out. The guard does so ten times a second, whatever becomes of the
- * agent; the agent does so too, and has them go on once they may. Whatever fails for one pod, the others are looked after.
+ * Enforces permits with the cgroup freezer: freezes the cgroup of a pod without a valid permit, and kills the pod's processes if the
+ * permit is revoked. The guard and the agent each have an instance, but only the agent thaws. A failure for one pod does not affect the
+ * others. Not thread-safe.
  */
 public final class PodFreezer {
 
-    /** While all may run, they are looked at so often. */
-    private static final Duration REST = Duration.ofSeconds(1);
+    /** While all cached permits are valid, the permit files and the freezer states are read only this often. */
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
 
-    private final PermitStore permits;
-    private final Path root;
-    private final String boot;
+    private final PermitStore store;
+    private final Path cgroupRoot;
+    private final String bootId;
     private final Supplier<Duration> uptime;
-    private final Consumer<String> says;
-    private final Map<String, Cgroup> groups = new HashMap<>();
-    /** What was told of already. */
-    private final Set<String> halted = new HashSet<>();
-    /** As they were last. */
-    private Map<String, Optional<Permit>> known = Map.of();
-    private Duration looked = Duration.ZERO;
+    private final Consumer<String> warnings;
+    private final Consumer<String> errors;
+    /** By pod UID. */
+    private final Map<String, Cgroup> cgroups = new HashMap<>();
+    /** The pods that this instance has frozen, so that each freeze is logged once. */
+    private final Set<String> frozenPods = new HashSet<>();
+    /** The permits as last read, by pod UID. */
+    private Map<String, Optional<Permit>> permits = Map.of();
+    private Duration lastRefresh = Duration.ZERO;
 
     /**
-     * @param root where the control groups are mounted
-     * @param uptime of this machine, which is in its boot {@code boot}
-     * @param says is told of what is halted, of what goes on, and of what fails
+     * @param cgroupRoot the mount point of the cgroup file system
+     * @param uptime the time since the boot that {@code bootId} identifies
+     * @param warnings receives a message when a cgroup is frozen or thawed
+     * @param errors receives a message for each failure
      */
-    public PodFreezer(PermitStore permits, Path root, String boot, Supplier<Duration> uptime, Consumer<String> says) {
-        this.permits = permits;
-        this.root = root;
-        this.boot = boot;
+    public PodFreezer(PermitStore store, Path cgroupRoot, String bootId, Supplier<Duration> uptime, Consumer<String> warnings,
+            Consumer<String> errors) {
+        this.store = store;
+        this.cgroupRoot = cgroupRoot;
+        this.bootId = bootId;
         this.uptime = uptime;
-        this.says = says;
+        this.warnings = warnings;
+        this.errors = errors;
     }
 
-    /** What may not run is halted, and ended if it never may again. */
+    /** Freezes the cgroup of each pod without a valid permit, and kills the pods whose permits are revoked. Never thaws. */
     public void freezeExpired() {
-        if (allMayRun()) {
+        if (canSkipCheck()) {
             return;
         }
         try {
-            known = permits.readAll();
+            permits = store.readAll();
         } catch (IOException | RuntimeException e) {
-            says.accept("permits: " + e + "; the last ones count");
+            errors.accept("Cannot list the permit directory; enforcing the permits that were read last: " + e);
         }
-        each(this::hold);
+        forEachCgroup(this::enforce);
     }
 
-    /** By permits that were read a moment ago. */
-    private boolean allMayRun() {
+    /** Returns whether the cached permits are recent and all valid. */
+    private boolean canSkipCheck() {
         try {
             var now = uptime.get();
-            return !due(now)
-                    && known.values().stream().allMatch(p -> p.filter(permit -> permit.isValid(boot, now)).isPresent());
+            return !startRefreshIfDue(now)
+                    && permits.values().stream().allMatch(p -> p.filter(permit -> permit.isValid(bootId, now)).isPresent());
         } catch (RuntimeException _) {
             return false;
         }
     }
 
-    private boolean due() {
+    private boolean startRefreshIfDue() {
         try {
-            return due(uptime.get());
+            return startRefreshIfDue(uptime.get());
         } catch (RuntimeException _) {
             return true;
         }
     }
 
-    private boolean due(Duration now) {
-        if (now.minus(looked).compareTo(REST) < 0) {
+    /** Returns true at most once per refresh interval. */
+    private boolean startRefreshIfDue(Duration now) {
+        if (now.minus(lastRefresh).compareTo(REFRESH_INTERVAL) < 0) {
             return false;
         }
-        looked = now;
+        lastRefresh = now;
         return true;
     }
 
     /**
-     * The same, and what may run goes on.
+     * Does what {@link #freezeExpired} does, and also thaws the cgroup of each pod whose permit is valid again.
      *
-     * @param now all permits, as the caller has just read or written them
+     * @param current all permits, as the caller has just read or written them
      */
-    public void reconcile(Map<String, Optional<Permit>> now) {
-        known = now;
-        // The guard may have halted one by a permit that it had read before.
-        var all = due();
-        each((pod, group) -> {
-            if ((all || halted.contains(pod)) && holds(pod) && group.isFreezeRequested()) {
-                group.thaw();
-                says.accept("pod " + pod + " goes on");
+    public void reconcile(Map<String, Optional<Permit>> current) {
+        permits = current;
+        // Check all cgroups periodically: the guard may have frozen one based on a permit that has since been renewed.
+        var checkAll = startRefreshIfDue();
+        forEachCgroup((podUid, cgroup) -> {
+            if ((checkAll || frozenPods.contains(podUid)) && hasValidPermit(podUid) && cgroup.isFreezeRequested()) {
+                cgroup.thaw();
+                warnings.accept("Thawed the cgroup of pod " + podUid + " because its permit is valid again");
             }
-            // Also what has just been thawed: this process may have been held up in between.
-            hold(pod, group);
+            // Check again after a thaw: this process may have been paused between the check above and the thaw.
+            enforce(podUid, cgroup);
         });
     }
 
-    private void hold(String pod, Cgroup group) throws IOException {
-        if (holds(pod)) {
-            halted.remove(pod);
+    private void enforce(String podUid, Cgroup cgroup) throws IOException {
+        if (hasValidPermit(podUid)) {
+            frozenPods.remove(podUid);
             return;
         }
-        // Each time anew: a container runtime may have thawed it.
-        group.freeze();
-        var over = known.get(pod).filter(Permit::revoked).isPresent();
-        if (halted.add(pod)) {
-            says.accept("pod " + pod + (over
-                    ? " is ended: its group may run elsewhere by now"
-                    : " is halted: its group has no votes to run here"));
+        // Freeze the cgroup on every check, because the container runtime may have thawed it.
+        cgroup.freeze();
+        var revoked = permits.get(podUid).filter(Permit::revoked).isPresent();
+        if (frozenPods.add(podUid)) {
+            warnings.accept("Froze the cgroup of pod " + podUid + (revoked
+                    ? " because its permit is revoked; killing its processes, as its group may be running on another node"
+                    : " because it has no valid permit; it resumes if its group regains a majority of votes on this node"));
         }
-        if (over && group.isFrozen()) {
-            group.kill();
+        if (revoked && cgroup.isFrozen()) {
+            cgroup.kill();
         }
     }
 
-    /** While the time is not known, nothing may run. */
-    private boolean holds(String pod) {
+    /** Fails safe: no permit is valid while the clock cannot be read. */
+    private boolean hasValidPermit(String podUid) {
         try {
-            return known.get(pod).filter(p -> p.isValid(boot, uptime.get())).isPresent();
+            return permits.get(podUid).filter(p -> p.isValid(bootId, uptime.get())).isPresent();
         } catch (RuntimeException e) {
-            says.accept("how late is it? " + e);
+            errors.accept("Cannot read /proc/uptime; treating the permit of pod " + podUid + " as expired: " + e);
             return false;
         }
     }
 
-    private interface Deed {
-        void to(String pod, Cgroup group) throws IOException;
+    private interface CgroupAction {
+        void apply(String podUid, Cgroup cgroup) throws IOException;
     }
 
-    private void each(Deed deed) {
-        groups.keySet().retainAll(known.keySet());
-        halted.retainAll(known.keySet());
-        var missing = new HashSet<>(known.keySet());
-        missing.removeAll(groups.keySet());
-        Map.copyOf(groups).forEach((pod, group) -> to(deed, pod, group));
+    /** Handles the cached cgroups first, so that searching for the others does not delay a freeze. */
+    private void forEachCgroup(CgroupAction action) {
+        cgroups.keySet().retainAll(permits.keySet());
+        frozenPods.retainAll(permits.keySet());
+        var missing = new HashSet<>(permits.keySet());
+        missing.removeAll(cgroups.keySet());
+        Map.copyOf(cgroups).forEach((podUid, cgroup) -> tryApply(action, podUid, cgroup));
         if (!missing.isEmpty()) {
             try {
-                var found = Cgroup.find(root, missing);
-                groups.putAll(found);
-                found.forEach((pod, group) -> to(deed, pod, group));
+                var found = Cgroup.find(cgroupRoot, missing);
+                cgroups.putAll(found);
+                found.forEach((podUid, cgroup) -> tryApply(action, podUid, cgroup));
             } catch (IOException | RuntimeException e) {
-                says.accept("control groups of pods " + missing + ": " + e);
+                errors.accept("Cannot search " + cgroupRoot + " for the cgroups of pods " + missing
+                        + "; retrying in the next check: " + e);
             }
         }
     }
 
-    private void to(Deed deed, String pod, Cgroup group) {
+    private void tryApply(CgroupAction action, String podUid, Cgroup cgroup) {
         try {
-            deed.to(pod, group);
+            action.apply(podUid, cgroup);
         } catch (NoSuchFileException _) {
-            groups.remove(pod);
+            // The kubelet has deleted the cgroup.
+            cgroups.remove(podUid);
         } catch (IOException | RuntimeException e) {
-            groups.remove(pod);
-            says.accept("pod " + pod + ": " + e);
+            cgroups.remove(podUid);
+            errors.accept("Cannot freeze, thaw or kill the cgroup of pod " + podUid + "; retrying in the next check: " + e);
         }
     }
 }

@@ -9,17 +9,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** Files that are never seen half written, and that outlast a power cut. One caller at a time for each file. */
+/** Writes files so that a reader never sees partial content and a power failure loses nothing. Callers must serialise writes to a file. */
 public final class AtomicFile {
 
-    private static final String HALF = ".half";
+    private static final String TEMPORARY_SUFFIX = ".half";
 
     private AtomicFile() {}
 
-    /** It is on the disk on return. */
+    /** Writes a temporary file, fsyncs it, renames it to the target, and fsyncs the directory. The content is durable on return. */
     public static void write(Path file, String text) throws IOException {
-        var half = file.resolveSibling(file.getFileName() + HALF);
-        try (var channel = FileChannel.open(half, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
+        var temporary = file.resolveSibling(file.getFileName() + TEMPORARY_SUFFIX);
+        try (var channel = FileChannel.open(temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
                 StandardOpenOption.WRITE)) {
             var bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
             while (bytes.hasRemaining()) {
@@ -27,29 +27,29 @@ public final class AtomicFile {
             }
             channel.force(true);
         }
-        Files.move(half, file, StandardCopyOption.ATOMIC_MOVE);
-        keepNames(file.getParent());
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        fsyncDirectory(file.getParent());
     }
 
-    /** It is gone for good on return. */
+    /** Deletes the file if it exists. The deletion is durable on return. */
     public static void delete(Path file) throws IOException {
         if (Files.deleteIfExists(file)) {
-            keepNames(file.getParent());
+            fsyncDirectory(file.getParent());
         }
     }
 
-    private static void keepNames(Path folder) throws IOException {
-        try (var names = FileChannel.open(folder, StandardOpenOption.READ)) {
-            names.force(true);
+    private static void fsyncDirectory(Path directory) throws IOException {
+        try (var entries = FileChannel.open(directory, StandardOpenOption.READ)) {
+            entries.force(true);
         }
     }
 
-    /** What a write that was cut off has left. */
+    /** Returns whether this is the temporary file of a write that is in progress or was interrupted. */
     public static boolean isTemporary(Path file) {
-        return file.toString().endsWith(HALF);
+        return file.toString().endsWith(TEMPORARY_SUFFIX);
     }
 
-    /** What is broken is told by what reads it. */
+    /** Replaces malformed UTF-8 instead of throwing, so that the caller's parser reports a corrupt file as corrupt and not as an I/O error. */
     public static String read(Path file) throws IOException {
         return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     }

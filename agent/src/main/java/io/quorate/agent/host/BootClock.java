@@ -8,12 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** This machine's clock: the same for all its processes, and it goes on while the machine sleeps. */
+/**
+ * The kernel's time since boot (CLOCK_BOOTTIME). The agent and the guard read the same value from it, and unlike {@code System.nanoTime}
+ * it advances while the node is suspended.
+ */
 public final class BootClock {
 
-    private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
-    /** Hundreds of times a second somebody asks how late it is: so it stays open. */
-    private static final RandomAccessFile UPTIME = open("/proc/uptime");
+    private static final Path BOOT_ID_FILE = Path.of("/proc/sys/kernel/random/boot_id");
+    /** Stays open, because the clock is read hundreds of times a second. */
+    private static final RandomAccessFile UPTIME_FILE = open("/proc/uptime");
 
     private BootClock() {}
 
@@ -25,31 +28,31 @@ public final class BootClock {
         }
     }
 
-    /** Since it booted. */
+    /** Returns the time since the node booted, with a resolution of 10 ms. */
     public static Duration uptime() {
         var text = new byte[64];
-        synchronized (UPTIME) {
+        synchronized (UPTIME_FILE) {
             try {
-                UPTIME.seek(0);
-                UPTIME.read(text);
+                UPTIME_FILE.seek(0);
+                UPTIME_FILE.read(text);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
-        return uptime(new String(text, StandardCharsets.US_ASCII));
+        return parseUptime(new String(text, StandardCharsets.US_ASCII));
     }
 
-    /** @param text seconds with two decimals, and what the processors did with them */
-    private static Duration uptime(String text) {
+    /** @param text the uptime in seconds with two decimals, followed by a space and the idle time */
+    private static Duration parseUptime(String text) {
         var point = text.indexOf('.');
         return Duration.ofSeconds(Long.parseLong(text, 0, point, 10),
                 Long.parseLong(text, point + 1, text.indexOf(' '), 10) * 10_000_000);
     }
 
-    /** The id of this boot: no other has it. */
+    /** Returns the random ID that the kernel generated for this boot. Uptimes are comparable only within one boot. */
     public static String bootId() {
         try {
-            return Files.readString(BOOT).strip();
+            return Files.readString(BOOT_ID_FILE).strip();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -19,7 +19,7 @@ public final class DiskSpace {
 
     public static Optional<String> problem(Path directory, long minFreeBytes) {
         if (!Files.isWritable(directory)) {
-            return Optional.of(directory + " can't be written to");
+            return Optional.of(directory + " is not writable");
         }
         var disk = directory.toFile();
         // A memory file system may report no size, and is then never full.

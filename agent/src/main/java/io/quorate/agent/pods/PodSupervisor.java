@@ -23,226 +23,240 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The pods of groups on this node: each starts, and goes on, only as long as its group may run here. */
+/** Issues and renews the permits of the pods on this node, so that a pod starts and runs only while its group may run here. */
 public final class PodSupervisor implements StartGate {
 
     private static final Logger LOG = LoggerFactory.getLogger(PodSupervisor.class);
-    /** A kubelet waits for two minutes. */
-    private static final Duration PATIENCE = Duration.ofSeconds(100);
-    private static final Duration LOOK = Duration.ofMillis(100);
-    /** A kubelet makes a pod's control group before it asks for its volumes. */
-    private static final Duration WITHOUT_GROUP = Duration.ofSeconds(10);
-    /** After that another pod may try. */
-    private static final Duration TROUBLE = Duration.ofMinutes(10);
+    /** Shorter than the two minutes after which the kubelet cancels a CSI call. */
+    private static final Duration ADMISSION_TIMEOUT = Duration.ofSeconds(100);
+    private static final Duration ADMISSION_POLL_INTERVAL = Duration.ofMillis(100);
+    /** The kubelet creates a pod's cgroup before it waits for the volumes, so a cgroup that is missing this long is a fault. */
+    private static final Duration MISSING_CGROUP_THRESHOLD = Duration.ofSeconds(10);
+    /** How long a missing cgroup is reported. Afterwards the operator may try another pod on this node. */
+    private static final Duration MISSING_CGROUP_REPORT_WINDOW = Duration.ofMinutes(10);
+    /** Stands for the group of a pod whose permit is unreadable. */
+    private static final String UNKNOWN_GROUP = "";
 
-    private final VotingService agent;
+    private final VotingService voting;
     private final PermitStore permits;
-    private final ReleasedPodStore released;
-    private final PodFreezer brake;
-    /** As they were read last. */
-    private volatile Map<String, Optional<Permit>> known = Map.of();
-    /** As they stand since then, with what was renewed. */
-    private Map<String, Optional<Permit>> standing = Map.of();
-    private final Path controlGroups;
-    private final String boot;
+    private final ReleasedPodStore releasedPods;
+    private final PodFreezer freezer;
+    /** The permits as last read from the store, by pod UID. */
+    private volatile Map<String, Optional<Permit>> lastRead = Map.of();
+    /** The same permits with the renewals that were written since. */
+    private Map<String, Optional<Permit>> renewed = Map.of();
+    private final Path cgroupRoot;
+    private final String bootId;
     private final Supplier<Duration> uptime;
-    /** When a pod that might have started still had no control group. */
-    private volatile Optional<Duration> withoutGroup = Optional.empty();
+    /** The uptime at which a permitted pod last could not start because it had no cgroup. */
+    private volatile Optional<Duration> cgroupMissingAt = Optional.empty();
 
     /**
-     * @param controlGroups where they are mounted
-     * @param boot of this machine, which {@code uptime} counts from
+     * @param cgroupRoot the mount point of the cgroup file system
+     * @param uptime the time since the boot that {@code bootId} identifies
      */
-    public PodSupervisor(VotingService agent, PermitStore permits, ReleasedPodStore released, Path controlGroups,
-            String boot,
-            Supplier<Duration> uptime) {
-        this.agent = agent;
+    public PodSupervisor(VotingService voting, PermitStore permits, ReleasedPodStore releasedPods, Path cgroupRoot,
+            String bootId, Supplier<Duration> uptime) {
+        this.voting = voting;
         this.permits = permits;
-        this.released = released;
-        this.controlGroups = controlGroups;
-        this.boot = boot;
+        this.releasedPods = releasedPods;
+        this.cgroupRoot = cgroupRoot;
+        this.bootId = bootId;
         this.uptime = uptime;
-        brake = new PodFreezer(permits, controlGroups, boot, uptime, LOG::warn);
+        freezer = new PodFreezer(permits, cgroupRoot, bootId, uptime, LOG::warn, LOG::error);
     }
 
-    /** Twice a second; the guard looks more often. */
+    /** Renews the permits, releases the leases of groups that have left, and freezes or thaws cgroups. Runs twice a second. */
     public void reconcile() {
         try {
-            known = permits.readAll();
-            standing = new TreeMap<>(known);
-            standing.replaceAll(this::renewed);
-            leave(known);
+            lastRead = permits.readAll();
+            renewed = new TreeMap<>(lastRead);
+            renewed.replaceAll(this::renew);
+            releaseUnusedLeases(lastRead);
         } catch (IOException | RuntimeException e) {
-            LOG.error("permits: {}; the last ones count", e.toString());
+            LOG.error("Cannot renew the permits; enforcing the permits that were read last: {}", e.toString());
         } finally {
-            brake.reconcile(standing);
+            freezer.reconcile(renewed);
         }
     }
 
-    /** Whether anything here lives by votes. */
+    /** Returns whether any pod on this node depends on permit renewals. An unreadable permit counts as expiring. */
     public boolean hasExpiringPermits() throws IOException {
         return permits.readAll().values().stream().anyMatch(p -> p.map(Permit::hasExpiry).orElse(true));
     }
 
-    /** Groups of which a process is here that lives by votes, halted or not. */
+    /** Returns the UIDs of the groups that have a process on this node, frozen or not, under an expiring permit. */
     public Set<String> runningGroups() throws IOException {
-        var here = permits.readAll();
-        here.values().removeIf(p -> p.filter(Permit::hasExpiry).isEmpty());
-        var groups = new HashSet<String>();
-        for (var pod : Cgroup.find(controlGroups, here.keySet()).entrySet()) {
+        var expiring = permits.readAll();
+        expiring.values().removeIf(p -> p.filter(Permit::hasExpiry).isEmpty());
+        var groupUids = new HashSet<String>();
+        for (var pod : Cgroup.find(cgroupRoot, expiring.keySet()).entrySet()) {
             try {
                 if (pod.getValue().isPopulated()) {
-                    here.get(pod.getKey()).map(Permit::groupUid).ifPresent(groups::add);
+                    expiring.get(pod.getKey()).map(Permit::groupUid).ifPresent(groupUids::add);
                 }
             } catch (IOException _) {
-                // It has ended just now, and its control group went with it.
+                // The pod has just terminated, and the kubelet has deleted its cgroup.
             }
         }
-        return groups;
+        return groupUids;
     }
 
-    /** What lives by votes is halted, as nobody is left who would renew its permits. */
+    /** Expires all expiring permits and freezes their cgroups. Called when no process will be left to renew or enforce them. */
     public void freezeAll() throws IOException {
-        for (var started : permits.readAll().entrySet()) {
-            var permit = started.getValue().filter(Permit::hasExpiry);
+        for (var pod : permits.readAll().entrySet()) {
+            var permit = pod.getValue().filter(Permit::hasExpiry);
             if (permit.isPresent()) {
-                permits.renew(started.getKey(), permit.get().asExpired());
+                permits.renew(pod.getKey(), permit.get().asExpired());
             }
         }
-        brake.reconcile(permits.readAll());
+        freezer.reconcile(permits.readAll());
     }
 
-    /** A pod that was started, and may run again. */
+    /** An admitted pod whose permit is not revoked. Its cgroup may be frozen. */
     public record StartedPod(String uid, Permit permit) {}
 
-    /** By group. */
+    /** Returns the started pods by group UID, as of the last {@link #reconcile}. */
     public Map<String, List<StartedPod>> startedPods() {
-        var started = new HashMap<String, List<StartedPod>>();
-        known.forEach((uid, permit) -> permit.filter(p -> !p.revoked()).ifPresent(
-                p -> started.computeIfAbsent(p.groupUid(), _ -> new ArrayList<>()).add(new StartedPod(uid, p))));
-        return started;
+        var byGroup = new HashMap<String, List<StartedPod>>();
+        lastRead.forEach((uid, permit) -> permit.filter(p -> !p.revoked()).ifPresent(
+                p -> byGroup.computeIfAbsent(p.groupUid(), _ -> new ArrayList<>()).add(new StartedPod(uid, p))));
+        return byGroup;
     }
 
     /**
-     * A group does not exist any more, or goes on without this node. Of one that is gone, what runs is nobody's concern. But what is
-     * halted may have been replaced before it went.
+     * Settles the permits of a group that no longer concerns this node. If the group was deleted, a pod with a valid permit is released
+     * and keeps running. Every other permit is revoked: a frozen pod may have been replaced before its group was deleted.
+     *
+     * @param deleted true if the group was deleted, false if it continues without this node
      */
-    public void removeGroup(String group, boolean gone) throws IOException {
-        for (var started : permits.readAll().entrySet()) {
-            var permit = started.getValue().filter(p -> p.groupUid().equals(group) && !p.revoked());
+    public void removeGroup(String groupUid, boolean deleted) throws IOException {
+        for (var pod : permits.readAll().entrySet()) {
+            var permit = pod.getValue().filter(p -> p.groupUid().equals(groupUid) && !p.revoked());
             if (permit.isPresent()) {
-                var goesOn = gone && permit.get().isValid(boot, uptime.get());
-                permits.renew(started.getKey(), goesOn ? permit.get().asReleased() : permit.get().asRevoked());
-                if (goesOn) {
-                    released.add(started.getKey(), permit.get().epoch());
+                var keepsRunning = deleted && permit.get().isValid(bootId, uptime.get());
+                permits.renew(pod.getKey(), keepsRunning ? permit.get().asReleased() : permit.get().asRevoked());
+                if (keepsRunning) {
+                    releasedPods.add(pod.getKey(), permit.get().epoch());
                 }
             }
         }
     }
 
-    private Optional<Permit> renewed(String pod, Optional<Permit> permit) {
-        var next = permit.or(() -> lost(pod)).flatMap(p -> next(pod, p));
+    /** Writes the pod's next permit if it has changed, and returns the permit that is now in the store. */
+    private Optional<Permit> renew(String podUid, Optional<Permit> permit) {
+        var next = permit.or(() -> placeholderPermit(podUid)).flatMap(p -> nextPermit(podUid, p));
         try {
             if (next.isPresent() && !next.equals(permit)) {
-                permits.renew(pod, next.get());
+                permits.renew(podUid, next.get());
                 return next;
             }
         } catch (IOException e) {
-            LOG.error("pod {} keeps its permit, and no longer: {}", pod, e.toString());
+            LOG.error("Cannot renew the permit of pod {}; its current permit applies until it expires: {}", podUid,
+                    e.toString());
         }
         return permit;
     }
 
-    /** A file that can't be read is made anew for what may run here. Of which epoch it was, nobody knows. */
-    private Optional<Permit> lost(String pod) {
-        return duty(pod).map(d -> new Permit(d.groupUid(), 0, boot, Duration.ZERO, false));
+    /** An expired permit from which an assigned pod's unreadable permit is recreated. The epoch is unknown, so it is 0. */
+    private Optional<Permit> placeholderPermit(String podUid) {
+        return assignmentOf(podUid).map(a -> new Permit(a.groupUid(), 0, bootId, Duration.ZERO, false));
     }
 
-    private Optional<Assignment> duty(String pod) {
-        return agent.assignments().stream().filter(d -> d.pods().contains(pod)).findFirst();
+    private Optional<Assignment> assignmentOf(String podUid) {
+        return voting.assignments().stream().filter(a -> a.pods().contains(podUid)).findFirst();
     }
 
-    /** Empty if nothing new is known. */
-    private Optional<Permit> next(String pod, Permit permit) {
-        return agent.assignment(permit.groupUid()).flatMap(d -> d.nextPermit(pod, permit, permit(d), uptime.get()));
+    /** Empty if the current permit stays as it is. */
+    private Optional<Permit> nextPermit(String podUid, Permit permit) {
+        return voting.assignment(permit.groupUid())
+                .flatMap(a -> a.nextPermit(podUid, permit, groupPermit(a), uptime.get()));
     }
 
-    /** What the group's pods are permitted now; empty if it is not to run here at all. */
-    private Optional<Permit> permit(Assignment duty) {
-        return duty.permit(boot, agent.leaseHolder(duty.groupUid()), agent.hasPermanentLease(duty.groupUid()));
+    /** Returns the permit that the group's pods get now, or empty if the group is not assigned to run on this node. */
+    private Optional<Permit> groupPermit(Assignment assignment) {
+        return assignment.permit(bootId, voting.leaseHolder(assignment.groupUid()),
+                voting.hasPermanentLease(assignment.groupUid()));
     }
 
-    /** Of which nothing is here any more, and nothing is to come. */
-    private void leave(Map<String, Optional<Permit>> started) {
-        var here = new HashSet<String>();
-        started.values().forEach(p -> here.add(p.map(Permit::groupUid).orElse("")));
-        for (var duty : agent.assignments()) {
-            var away = duty.config().isEmpty() && duty.pods().isEmpty();
-            // Whose permit can't be read may be of any group.
-            if (away && !here.contains(duty.groupUid()) && !here.contains("")) {
-                agent.left(duty.groupUid(), duty.epoch());
+    /** Releases the lease of each group that is no longer assigned to run here and has no pod left on this node. */
+    private void releaseUnusedLeases(Map<String, Optional<Permit>> podPermits) {
+        var groupsWithPods = new HashSet<String>();
+        podPermits.values().forEach(p -> groupsWithPods.add(p.map(Permit::groupUid).orElse(UNKNOWN_GROUP)));
+        for (var assignment : voting.assignments()) {
+            var unassigned = assignment.config().isEmpty() && assignment.pods().isEmpty();
+            // A pod whose permit is unreadable may belong to any group.
+            if (unassigned && !groupsWithPods.contains(assignment.groupUid()) && !groupsWithPods.contains(UNKNOWN_GROUP)) {
+                voting.releaseLease(assignment.groupUid(), assignment.epoch());
             }
         }
     }
 
     @Override
-    public OptionalLong awaitAdmission(String pod) throws InterruptedException {
-        var latest = uptime.get().plus(PATIENCE);
-        var barred = uptime.get();
-        var told = "";
-        while (uptime.get().compareTo(latest) < 0) {
-            var epoch = tryAdmit(pod);
+    public OptionalLong awaitAdmission(String podUid) throws InterruptedException {
+        var deadline = uptime.get().plus(ADMISSION_TIMEOUT);
+        var permittedSince = uptime.get();
+        var loggedCondition = "";
+        while (uptime.get().compareTo(deadline) < 0) {
+            var epoch = tryAdmit(podUid);
             if (epoch.isPresent()) {
-                withoutGroup = Optional.empty();
+                cgroupMissingAt = Optional.empty();
                 return epoch;
             }
             var now = uptime.get();
-            var may = permitted(pod).isPresent();
-            barred = may ? barred : now;
-            if (now.minus(barred).compareTo(WITHOUT_GROUP) >= 0) {
-                withoutGroup = Optional.of(now);
+            var permitted = validPermit(podUid).isPresent();
+            permittedSince = permitted ? permittedSince : now;
+            if (now.minus(permittedSince).compareTo(MISSING_CGROUP_THRESHOLD) >= 0) {
+                cgroupMissingAt = Optional.of(now);
             }
-            var what = may ? "it has a control group below " + controlGroups : "its group may run on this node";
-            if (!what.equals(told)) {
-                LOG.info("pod {} waits until {}", pod, what);
-                told = what;
+            var condition = permitted
+                    ? "the kubelet has created its cgroup under " + cgroupRoot
+                    : "its group is permitted to run on this node";
+            if (!condition.equals(loggedCondition)) {
+                LOG.info("Pod {} cannot start until {}", podUid, condition);
+                loggedCondition = condition;
             }
-            // Each call of a kubelet has a thread of its own, and is to wait.
-            Thread.sleep(LOOK);
+            // Blocking is intended: each CSI call has its own virtual thread.
+            Thread.sleep(ADMISSION_POLL_INTERVAL);
         }
         return OptionalLong.empty();
     }
 
     @Override
     public Optional<String> problem() {
-        return withoutGroup.filter(t -> uptime.get().minus(t).compareTo(TROUBLE) < 0).map(
-                _ -> "pods have no control groups there, and could not be halted: set cgroupsPerQOS: true for its kubelet")
+        return cgroupMissingAt.filter(t -> uptime.get().minus(t).compareTo(MISSING_CGROUP_REPORT_WINDOW) < 0).map(
+                _ -> "pods on the node have no cgroup that the agent could freeze; set cgroupsPerQOS: true for its kubelet")
                 .or(permits::problem);
     }
 
-    private Optional<Permit> permitted(String pod) {
-        var duty = duty(pod);
-        return (duty.isPresent() ? duty.flatMap(this::permit) : released.permit(pod, boot))
-                .filter(p -> p.isValid(boot, uptime.get()));
+    private Optional<Permit> validPermit(String podUid) {
+        var assignment = assignmentOf(podUid);
+        return (assignment.isPresent() ? assignment.flatMap(this::groupPermit) : releasedPods.permit(podUid, bootId))
+                .filter(p -> p.isValid(bootId, uptime.get()));
     }
 
-    /** Under which epoch a pod may start now. What starts before its control group is known could not be halted. */
-    OptionalLong tryAdmit(String pod) {
+    /**
+     * Admits the pod if it can be self-fenced from its first instruction: its cgroup must exist, and its permit must be in the store.
+     *
+     * @return the pod's epoch, or empty if the pod may not start now
+     */
+    OptionalLong tryAdmit(String podUid) {
         try {
-            var permit = permitted(pod);
-            if (permit.isPresent() && !Cgroup.find(controlGroups, Set.of(pod)).isEmpty()) {
-                permits.put(pod, permit.get());
+            var permit = validPermit(podUid);
+            if (permit.isPresent() && !Cgroup.find(cgroupRoot, Set.of(podUid)).isEmpty()) {
+                permits.put(podUid, permit.get());
                 return OptionalLong.of(permit.get().epoch());
             }
         } catch (IOException e) {
-            LOG.error("pod {} does not start yet: {}", pod, e.toString());
+            LOG.error("Cannot find the cgroup or write the permit of pod {}; the pod does not start until a retry succeeds: {}",
+                    podUid, e.toString());
         }
         return OptionalLong.empty();
     }
 
     @Override
-    public void podTerminated(String pod) throws IOException {
-        permits.remove(pod);
-        released.remove(pod);
+    public void podTerminated(String podUid) throws IOException {
+        permits.remove(podUid);
+        releasedPods.remove(podUid);
     }
 }

@@ -11,37 +11,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pods that run on though their group is gone, in files: a kubelet that has started anew, as after a boot, asks again whether they may
- * start.
+ * Persists the pods that keep running after their group was deleted, one file per pod UID. After a restart or a reboot, the kubelet
+ * publishes their volumes again, and the agent must admit them although they have no assignment.
  */
 public record ReleasedPodStore(Path directory) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReleasedPodStore.class);
 
-    /** @param epoch that the pod was started under, which its containers go on to see */
-    void add(String pod, long epoch) {
+    /** @param epoch the epoch under which the pod started, which its containers continue to see in their volume */
+    void add(String podUid, long epoch) {
         try {
             Files.createDirectories(directory);
-            AtomicFile.write(directory.resolve(pod), Long.toString(epoch));
+            AtomicFile.write(directory.resolve(podUid), Long.toString(epoch));
         } catch (IOException e) {
-            LOG.error("pod {}, whose group is gone, will not start after a boot, as it can't be written down: {}", pod,
-                    e.toString());
+            LOG.error("Cannot persist that pod {} has outlived its group; it keeps running, but will not start after a reboot: {}",
+                    podUid, e.toString());
         }
     }
 
-    /** Empty for a pod of which nothing is known here. */
-    Optional<Permit> permit(String pod, String boot) {
+    /** Returns an unlimited permit for a released pod, with epoch 0 if its file is unreadable. Empty for any other pod. */
+    Optional<Permit> permit(String podUid, String bootId) {
         try {
-            return Optional
-                    .of(new Permit("-", Long.parseLong(AtomicFile.read(directory.resolve(pod))), boot, Permit.UNLIMITED,
-                            false));
+            return Optional.of(new Permit("-", Long.parseLong(AtomicFile.read(directory.resolve(podUid))), bootId,
+                    Permit.UNLIMITED, false));
         } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (IOException | NumberFormatException _) {
-            return Optional.of(new Permit("-", 0, boot, Permit.UNLIMITED, false));
+            return Optional.of(new Permit("-", 0, bootId, Permit.UNLIMITED, false));
         }
     }
 
-    /** The pod has ended. */
-    void remove(String pod) throws IOException { AtomicFile.delete(directory.resolve(pod)); }
+    /** Removes a pod that has terminated. */
+    void remove(String podUid) throws IOException { AtomicFile.delete(directory.resolve(podUid)); }
 }

@@ -19,30 +19,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the operator has told this node last, a file for each group: so it counts while the operator is away, too, and after a
- * power cut.
+ * Persists the last assignment received for each group, one file per group UID, so that the agent can vote while the operator is
+ * unavailable and after a power failure.
  */
 public final class AssignmentStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(AssignmentStore.class);
 
-    /** @param removed groups of which nothing stands there any more */
+    /** @param removed the UIDs of the groups whose files were deleted */
     public record Changes(List<Assignment> updated, Set<String> removed) {}
 
-    private final Path folder;
-    /** As it was read last, by group. */
-    private final Map<String, String> known = new HashMap<>();
-    /** Nobody else writes here: while this is not set, there is nothing to read. */
+    private final Path directory;
+    /** The content of each file as last read, by group UID. */
+    private final Map<String, String> lastRead = new HashMap<>();
+    /** No other process writes to the directory, so it needs to be read only after this object has changed it. */
     private final AtomicBoolean changed = new AtomicBoolean(true);
 
-    public AssignmentStore(Path folder) throws IOException {
-        this.folder = Files.createDirectories(folder);
+    public AssignmentStore(Path directory) throws IOException {
+        this.directory = Files.createDirectories(directory);
     }
 
-    /** Writes it down, unless it stands there already. */
-    public void put(Assignment duty) throws IOException {
-        var file = folder.resolve(duty.groupUid());
-        var text = AssignmentJson.write(duty);
+    /** Persists the assignment, unless the file already has the same content. */
+    public void put(Assignment assignment) throws IOException {
+        var file = directory.resolve(assignment.groupUid());
+        var text = AssignmentJson.write(assignment);
         if (!Files.exists(file) || !AtomicFile.read(file).equals(text)) {
             try {
                 AtomicFile.write(file, text);
@@ -52,52 +52,53 @@ public final class AssignmentStore {
         }
     }
 
-    void remove(String group) throws IOException {
+    void remove(String groupUid) throws IOException {
         try {
-            AtomicFile.delete(folder.resolve(group));
+            AtomicFile.delete(directory.resolve(groupUid));
         } finally {
             changed.set(true);
         }
     }
 
-    /** What has changed since it was asked last. What can't be read is told of once, and what stood there before counts. */
+    /** Returns the changes since the last call. A corrupt file is logged once and skipped, so the previous assignment stays in effect. */
     public Changes pollChanges() throws IOException {
         try {
-            return changed.getAndSet(false) ? read() : new Changes(List.of(), Set.of());
+            return changed.getAndSet(false) ? readChanges() : new Changes(List.of(), Set.of());
         } catch (IOException e) {
             changed.set(true);
             throw e;
         }
     }
 
-    private Changes read() throws IOException {
-        var told = new ArrayList<Assignment>();
-        var gone = new HashSet<>(known.keySet());
-        try (var files = Files.newDirectoryStream(folder, f -> !AtomicFile.isTemporary(f))) {
+    private Changes readChanges() throws IOException {
+        var updated = new ArrayList<Assignment>();
+        var removed = new HashSet<>(lastRead.keySet());
+        try (var files = Files.newDirectoryStream(directory, f -> !AtomicFile.isTemporary(f))) {
             for (var file : files) {
-                var group = file.getFileName().toString();
-                gone.remove(group);
+                var groupUid = file.getFileName().toString();
+                removed.remove(groupUid);
                 try {
                     var text = AtomicFile.read(file);
-                    if (!text.equals(known.put(group, text))) {
-                        told.add(AssignmentJson.read(text));
+                    if (!text.equals(lastRead.put(groupUid, text))) {
+                        updated.add(AssignmentJson.read(text));
                     }
                 } catch (NoSuchFileException _) {
-                    gone.add(group);
+                    removed.add(groupUid);
                 } catch (RuntimeException e) {
-                    LOG.error("{}: {}; the operator will tell it again", file, e.getMessage());
+                    LOG.error("Cannot parse the assignment in {}; ignoring it until the operator sends it again: {}", file,
+                            e.getMessage());
                 }
             }
         } catch (DirectoryIteratorException e) {
             throw e.getCause();
         }
-        known.keySet().removeAll(gone);
-        return new Changes(told, gone);
+        lastRead.keySet().removeAll(removed);
+        return new Changes(updated, removed);
     }
 
-    /** What stands there of a group is news again. */
-    public void redeliver(String group) {
-        known.remove(group);
+    /** Makes the next {@link #pollChanges} return the group's assignment again. */
+    public void redeliver(String groupUid) {
+        lastRead.remove(groupUid);
         changed.set(true);
     }
 }

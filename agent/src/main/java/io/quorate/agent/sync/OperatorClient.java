@@ -32,78 +32,82 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the operator again and again what this node is to know, and writes it down. While nobody answers, what stands there counts.
+ * Long-polls the operator on a background thread. Each request reports this node's state, and the assignments in each response are
+ * persisted. While the operator is unavailable, the stored assignments stay in effect.
  */
 public final class OperatorClient implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(OperatorClient.class);
-    /** The operator answers after 20 s at the latest. */
-    private static final Duration PATIENCE = Duration.ofSeconds(25);
-    /** With the leader's node its address is gone, and by the Service the next question may reach it still. */
-    private static final Duration TO_CONNECT = Duration.ofSeconds(1);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final Duration LOOK = Duration.ofMillis(500);
+    /** The operator completes a long poll after at most 20 s. */
+    private static final Duration LONG_POLL_TIMEOUT = Duration.ofSeconds(25);
+    /** Short, because the address of a leader whose node has failed does not respond, and the Service may still route to it. */
+    private static final Duration INITIAL_CONNECT_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+    /** How often a pending long poll checks whether the state that it reported is outdated. */
+    private static final Duration STATE_POLL_INTERVAL = Duration.ofMillis(500);
 
-    private final OperatorEndpoints operators;
-    private final Path token;
-    private final Path authority;
-    private final VotingService agent;
+    private final OperatorEndpoints endpoints;
+    private final Path tokenFile;
+    private final Path caBundle;
+    private final VotingService voting;
     private final PodSupervisor pods;
-    private final AssignmentStore duties;
-    private final Runnable told;
+    private final AssignmentStore assignments;
+    private final Runnable onSync;
     private final Thread thread;
-    private String known = "";
-    private int failures;
-    /** Why it could not write down what it was told last; "" if it could. */
-    private String refused = "";
-    /** Told once, and not each second. */
-    private String trouble = "";
+    /** The version of the last response that was persisted. */
+    private String knownVersion = "";
+    private int consecutiveFailures;
+    /** Why the last response could not be parsed or persisted, or "". The next request reports it. */
+    private String responseError = "";
+    /** Keeps the same error from being logged every second. */
+    private String lastLoggedError = "";
 
     /**
-     * @param token by which the operator knows on which node this agent runs; another one from time to time
-     * @param authority certificates that the operator is trusted by; renewed like the token
-     * @param told is run when there is something new in {@code duties}
+     * @param tokenFile the service account token from which the operator learns this agent's node; the kubelet rotates it
+     * @param caBundle the CA certificates that the operator's certificate must chain to; the kubelet updates this file too
+     * @param onSync runs after each response has been persisted in {@code assignments}
      */
-    public OperatorClient(URI operator, Path token, Path authority, VotingService agent, PodSupervisor pods,
-            AssignmentStore duties, Runnable told) {
+    public OperatorClient(URI operator, Path tokenFile, Path caBundle, VotingService voting, PodSupervisor pods,
+            AssignmentStore assignments, Runnable onSync) {
         this.pods = pods;
-        this.told = told;
-        operators = new OperatorEndpoints(operator);
-        this.token = token;
-        this.authority = authority;
-        this.agent = agent;
-        this.duties = duties;
-        thread = Thread.ofPlatform().daemon().name("operator").start(this::talk);
+        this.onSync = onSync;
+        endpoints = new OperatorEndpoints(operator);
+        this.tokenFile = tokenFile;
+        this.caBundle = caBundle;
+        this.voting = voting;
+        this.assignments = assignments;
+        thread = Thread.ofPlatform().daemon().name("operator-sync").start(this::syncUntilInterrupted);
     }
 
-    private void talk() {
+    private void syncUntilInterrupted() {
         try {
             while (!Thread.interrupted()) {
-                var began = BootClock.uptime();
-                try (var client = OperatorTls.client(authority, patience())) {
+                var startedAt = BootClock.uptime();
+                try (var client = OperatorTls.client(caBundle, connectTimeout())) {
                     try {
                         while (!Thread.interrupted()) {
-                            ask(client);
-                            trouble = "";
+                            longPoll(client);
+                            lastLoggedError = "";
                         }
                     } finally {
-                        // What was cancelled may still wait for a dead replica.
+                        // close() alone would block on a cancelled request that is still waiting for a dead replica.
                         client.shutdownNow();
                     }
                 } catch (IOException | RuntimeException | OutOfMemoryError e) {
-                    if (!trouble.equals(e.toString())) {
-                        trouble = e.toString();
-                        LOG.warn("the operator tells nothing, and what it told last counts: {}", trouble);
+                    if (!lastLoggedError.equals(e.toString())) {
+                        lastLoggedError = e.toString();
+                        LOG.warn("Cannot sync with the operator; using the last assignments received and retrying: {}",
+                                lastLoggedError);
                     }
-                    failures++;
-                    if (operators.failOver()) {
+                    consecutiveFailures++;
+                    if (endpoints.failOver()) {
                         continue;
                     }
                 }
-                // Whoever does not answer has taken that long already.
-                var left = PAUSE.plus(began).minus(BootClock.uptime());
-                if (left.isPositive()) {
-                    Thread.sleep(left);
+                // The time that the failed attempt took counts towards the retry interval.
+                var delay = RETRY_INTERVAL.plus(startedAt).minus(BootClock.uptime());
+                if (delay.isPositive()) {
+                    Thread.sleep(delay);
                 }
             }
         } catch (InterruptedException _) {
@@ -111,94 +115,95 @@ public final class OperatorClient implements AutoCloseable {
         }
     }
 
-    /** Up to 8 s: where all programs start at once, as after a power cut, a connection takes long. */
-    private Duration patience() {
-        return TO_CONNECT.multipliedBy(1 + Math.min(failures / 4, 7));
+    /** Grows to 8 s with repeated failures: a TLS handshake is slow when all processes start at once, as after a power failure. */
+    private Duration connectTimeout() {
+        return INITIAL_CONNECT_TIMEOUT.multipliedBy(1 + Math.min(consecutiveFailures / 4, 7));
     }
 
-    private void ask(HttpClient client) throws IOException, InterruptedException {
-        var report = report();
-        var unheard = agent.groupsWithOverdueHolder();
-        var request = HttpRequest.newBuilder(operators.next()).timeout(PATIENCE)
-                .header("Authorization", "Bearer " + AtomicFile.read(token).strip())
-                .POST(BodyPublishers.ofString(Json.write(report))).build();
-        var answer = client.sendAsync(request, BodyHandlers.ofString());
-        while (!answer.isDone()) {
-            // The operator is to hear it now. And a node that has fallen silent may have been the operator's.
-            if (!report().equals(report) || !unheard.containsAll(agent.groupsWithOverdueHolder())) {
-                answer.cancel(true);
+    private void longPoll(HttpClient client) throws IOException, InterruptedException {
+        var reported = currentState();
+        var overdue = voting.groupsWithOverdueHolder();
+        var request = HttpRequest.newBuilder(endpoints.next()).timeout(LONG_POLL_TIMEOUT)
+                .header("Authorization", "Bearer " + AtomicFile.read(tokenFile).strip())
+                .POST(BodyPublishers.ofString(Json.write(reported))).build();
+        var response = client.sendAsync(request, BodyHandlers.ofString());
+        while (!response.isDone()) {
+            // Restart the poll to report a change at once. Also restart it when a peer stops renewing its lease: the operator may have
+            // been running on that peer's node, and then no response will come.
+            if (!currentState().equals(reported) || !overdue.containsAll(voting.groupsWithOverdueHolder())) {
+                response.cancel(true);
                 return;
             }
-            Thread.sleep(LOOK);
+            Thread.sleep(STATE_POLL_INTERVAL);
         }
-        read(answer);
+        handle(response);
     }
 
-    private void read(CompletableFuture<HttpResponse<String>> answered) throws IOException, InterruptedException {
+    private void handle(CompletableFuture<HttpResponse<String>> completed) throws IOException, InterruptedException {
         HttpResponse<String> response;
         try {
-            response = answered.get();
+            response = completed.get();
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());
         }
-        // Whoever it is, it takes no long time to reach it.
-        failures = 0;
+        // Any response, even an error, shows that the connect timeout is long enough.
+        consecutiveFailures = 0;
         if (response.statusCode() != HttpURLConnection.HTTP_OK) {
             throw new IOException(
-                    response.uri() + " answers " + response.statusCode() + ": " + response.body().strip());
+                    response.uri() + " returned HTTP " + response.statusCode() + ": " + response.body().strip());
         }
         try {
-            keep(SyncResponse.read(response.body()));
-            refused = "";
+            persist(SyncResponse.read(response.body()));
+            responseError = "";
         } catch (IOException | IllegalArgumentException e) {
-            refused = Objects.requireNonNullElse(e.getMessage(), e.toString());
+            responseError = Objects.requireNonNullElse(e.getMessage(), e.toString());
             throw e;
         }
-        told.run();
+        onSync.run();
     }
 
-    private void keep(SyncResponse answer) throws IOException {
-        for (var duty : answer.assignments()) {
-            duties.put(duty);
+    private void persist(SyncResponse response) throws IOException {
+        for (var assignment : response.assignments()) {
+            assignments.put(assignment);
         }
-        forget(answer.unassignedGroups(), false);
-        forget(answer.deletedGroups(), true);
-        known = answer.version();
-        operators.onResponse(answer.address());
+        removeGroups(response.unassignedGroups(), false);
+        removeGroups(response.deletedGroups(), true);
+        knownVersion = response.version();
+        endpoints.onResponse(response.address());
     }
 
-    private void forget(List<String> groups, boolean gone) throws IOException {
-        for (var group : groups) {
-            pods.removeGroup(group, gone);
-            duties.remove(group);
+    private void removeGroups(List<String> groupUids, boolean deleted) throws IOException {
+        for (var groupUid : groupUids) {
+            pods.removeGroup(groupUid, deleted);
+            assignments.remove(groupUid);
         }
     }
 
-    private SyncRequest report() {
+    private SyncRequest currentState() {
         var started = pods.startedPods();
         var now = BootClock.uptime();
-        return new SyncRequest(agent.self().number(), agent.address().getAddress().getHostAddress(),
-                agent.address().getPort(), known, agent.assignments().stream()
-                        .map(d -> known(d, started.getOrDefault(d.groupUid(), List.of()), now)).toList(),
-                Optional.of(refused).filter(r -> !r.isEmpty()).or(agent::problem).or(pods::problem).orElse(null));
+        return new SyncRequest(voting.self().number(), voting.address().getAddress().getHostAddress(),
+                voting.address().getPort(), knownVersion, voting.assignments().stream()
+                        .map(a -> groupState(a, started.getOrDefault(a.groupUid(), List.of()), now)).toList(),
+                Optional.of(responseError).filter(e -> !e.isEmpty()).or(voting::problem).or(pods::problem).orElse(null));
     }
 
-    private SyncRequest.GroupState known(Assignment duty, List<PodSupervisor.StartedPod> here, Duration now) {
-        var last = agent.leaseHolder(duty.groupUid());
-        var holder = last.filter(h -> !h.released());
-        var lives = holder.filter(_ -> !duty.withdrawn());
-        var epoch = duty.config().map(VotingConfig::epoch).orElse(0L);
-        return new SyncRequest.GroupState(duty.groupUid(), duty.name(),
-                duty.latestEpoch(last, agent.lastVotedEpoch(duty.groupUid())),
-                lives.map(h -> VotingConfigJson.of(h.config())).orElse(null),
-                lives.filter(h -> now.compareTo(h.expiresAt()) < 0).isPresent(), uids(here, epoch, true),
-                uids(here, epoch, false), agent.votedFor(duty.groupUid()).map(Member::node).orElse(""),
-                agent.sealedEpoch(duty.groupUid()),
-                holder.map(h -> h.reachesMajority(now)).orElse(null));
+    private SyncRequest.GroupState groupState(Assignment assignment, List<PodSupervisor.StartedPod> started, Duration now) {
+        var groupUid = assignment.groupUid();
+        var lastHolder = voting.leaseHolder(groupUid);
+        var unreleased = lastHolder.filter(h -> !h.released());
+        var enforced = unreleased.filter(_ -> !assignment.withdrawn());
+        var epoch = assignment.config().map(VotingConfig::epoch).orElse(0L);
+        return new SyncRequest.GroupState(groupUid, assignment.name(),
+                assignment.latestEpoch(lastHolder, voting.lastVotedEpoch(groupUid)),
+                enforced.map(h -> VotingConfigJson.of(h.config())).orElse(null),
+                enforced.filter(h -> now.compareTo(h.expiresAt()) < 0).isPresent(), podUids(started, epoch, true),
+                podUids(started, epoch, false), voting.votedFor(groupUid).map(Member::node).orElse(""),
+                voting.sealedEpoch(groupUid), unreleased.map(h -> h.reachesMajority(now)).orElse(null));
     }
 
-    /** @param guarded whether they are halted once the votes for an epoch are gone */
-    private static Set<String> uids(List<PodSupervisor.StartedPod> pods, long epoch, boolean guarded) {
+    /** @param guarded true to select the pods that are frozen when the lease of this epoch expires, false to select the others */
+    private static Set<String> podUids(List<PodSupervisor.StartedPod> pods, long epoch, boolean guarded) {
         var uids = new HashSet<String>();
         for (var pod : pods) {
             if (guarded == (pod.permit().hasExpiry() && pod.permit().epoch() == epoch)) {

@@ -4,16 +4,17 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * Where to ask: the replica that answered last, by its own address. By its Service the next question could reach one that stands by,
- * or one whose node has died a moment ago.
+ * Chooses the URL of the next long poll. It prefers the pod address of the replica that responded last, because the Service could route
+ * the request to a standby replica or to one whose node has just failed.
  */
 final class OperatorEndpoints {
 
     private final URI service;
     private Optional<URI> leader = Optional.empty();
-    private boolean answers;
-    /** One that can be reached by the Service only. */
-    private Optional<URI> remote = Optional.empty();
+    /** Whether the last response came over a pod address, and not through the Service. */
+    private boolean reachedDirectly;
+    /** A pod address that has never worked from this node. That replica is contacted through the Service only. */
+    private Optional<URI> unreachable = Optional.empty();
 
     OperatorEndpoints(URI service) {
         this.service = service;
@@ -21,22 +22,22 @@ final class OperatorEndpoints {
 
     URI next() { return leader.orElse(service); }
 
-    /** @param address where it listens itself, as in {@code 10.1.2.3:8443}; null if it is of an earlier version */
+    /** @param address the replica's own address, such as {@code 10.1.2.3:8443}; null if an older operator did not send it */
     void onResponse(String address) {
-        answers = leader.isPresent();
+        reachedDirectly = leader.isPresent();
         leader = Optional.ofNullable(address)
                 .map(a -> URI.create(service.getScheme() + "://" + a + service.getPath()))
-                .filter(a -> !remote.equals(Optional.of(a)));
+                .filter(url -> !unreachable.equals(Optional.of(url)));
     }
 
-    /** Returns whether another way is left that was not tried just now. */
+    /** Falls back to the Service after a failed request. Returns false if the failed request already used the Service. */
     boolean failOver() {
-        var other = leader.isPresent();
-        if (other && !answers) {
-            remote = leader;
+        var usedPodAddress = leader.isPresent();
+        if (usedPodAddress && !reachedDirectly) {
+            unreachable = leader;
         }
         leader = Optional.empty();
-        answers = false;
-        return other;
+        reachedDirectly = false;
+        return usedPodAddress;
     }
 }

@@ -18,77 +18,80 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** Trusts the operator by the certificates that it has made for itself, and nobody else. */
+/** Creates HTTPS clients that trust only the operator's own CA. */
 final class OperatorTls {
 
     private OperatorTls() {}
 
-    /** By what name or address an operator is called, its certificate need not say: nobody else has one of these. */
-    private static final class ByCertificate extends X509ExtendedTrustManager {
+    /**
+     * Verifies the certificate chain but not the host name. The agent also connects to pod addresses, which the certificate does not list,
+     * and the CA signs certificates for the operator only.
+     */
+    private static final class ChainOnlyTrustManager extends X509ExtendedTrustManager {
 
-        private final X509TrustManager trusted;
+        private final X509TrustManager delegate;
 
-        private ByCertificate(X509TrustManager trusted) {
-            this.trusted = trusted;
+        private ChainOnlyTrustManager(X509TrustManager delegate) {
+            this.delegate = delegate;
         }
 
         @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+        public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
                 throws CertificateException {
-            trusted.checkServerTrusted(chain, type);
+            delegate.checkServerTrusted(chain, authType);
         }
 
         @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
+        public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
                 throws CertificateException {
-            trusted.checkServerTrusted(chain, type);
+            delegate.checkServerTrusted(chain, authType);
         }
 
         @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-            trusted.checkServerTrusted(chain, type);
+        public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+            delegate.checkServerTrusted(chain, authType);
         }
 
         @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+        public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
                 throws CertificateException {
-            checkClientTrusted(chain, type);
+            checkClientTrusted(chain, authType);
         }
 
         @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
+        public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
                 throws CertificateException {
-            checkClientTrusted(chain, type);
+            checkClientTrusted(chain, authType);
         }
 
         @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-            throw new CertificateException("an agent has no clients");
+        public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+            throw new CertificateException("The agent does not accept TLS clients");
         }
 
         @Override
-        public X509Certificate[] getAcceptedIssuers() { return trusted.getAcceptedIssuers(); }
+        public X509Certificate[] getAcceptedIssuers() { return delegate.getAcceptedIssuers(); }
     }
 
     /**
-     * @param patience how long a connection may take, with all that is agreed on first
-     * @throws IOException if the file can't be read, or has no certificate
+     * @param connectTimeout includes the TLS handshake
+     * @throws IOException if the CA bundle cannot be read or parsed
      */
-    static HttpClient client(Path certificates, Duration patience) throws IOException {
-        try (var file = Files.newInputStream(certificates)) {
-            var trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-            trusted.load(null, null);
+    static HttpClient client(Path caBundle, Duration connectTimeout) throws IOException {
+        try (var file = Files.newInputStream(caBundle)) {
+            var trustStore = KeyStore.getInstance(KeyStore.getDefaultType());
+            trustStore.load(null, null);
             for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(file)) {
-                trusted.setCertificateEntry("operator-" + trusted.size(), certificate);
+                trustStore.setCertificateEntry("operator-" + trustStore.size(), certificate);
             }
             var managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            managers.init(trusted);
+            managers.init(trustStore);
             var context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[]{new ByCertificate((X509TrustManager) managers.getTrustManagers()[0])},
+            context.init(null, new TrustManager[]{new ChainOnlyTrustManager((X509TrustManager) managers.getTrustManagers()[0])},
                     null);
-            return HttpClient.newBuilder().sslContext(context).connectTimeout(patience).build();
+            return HttpClient.newBuilder().sslContext(context).connectTimeout(connectTimeout).build();
         } catch (GeneralSecurityException e) {
-            throw new IOException(certificates + ": " + e.getMessage(), e);
+            throw new IOException("Cannot load the CA bundle " + caBundle + ": " + e.getMessage(), e);
         }
     }
 }

@@ -15,122 +15,131 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * This node's seat in one group. What it promises is on its disk before anybody hears it; nobody waits for the disk to learn what
- * it was granted.
+ * Holds this node's {@link VotingParticipant} for one group and makes its changes durable. A vote, seal or release is persisted before it
+ * takes effect in memory, so no peer learns of anything that a crash could undo. Votes received from peers are not persisted, so recording
+ * a response never waits for the disk.
  */
 final class GroupVoter {
 
-    private final String group;
-    private final VoterStateStore home;
+    private final String groupUid;
+    private final VoterStateStore store;
     private final Supplier<Duration> uptime;
-    private final AtomicReference<VotingParticipant> seat;
-    /** Whoever finds that another writes does not wait for the disk: it is asked again. */
-    private final ReentrantLock writing = new ReentrantLock();
+    private final AtomicReference<VotingParticipant> participant;
+    /** Serialises writes. Messages and seals do not wait for this lock: they are dropped, and the next round repeats them. */
+    private final ReentrantLock writeLock = new ReentrantLock();
 
-    /** @param uptime of this machine */
-    GroupVoter(String group, VoterStateStore home, Supplier<Duration> uptime) {
-        this.group = group;
-        this.home = home;
+    GroupVoter(String groupUid, VoterStateStore store, Supplier<Duration> uptime) {
+        this.groupUid = groupUid;
+        this.store = store;
         this.uptime = uptime;
-        seat = new AtomicReference<>(VotingParticipant.restore(home.get(group), uptime.get()));
+        participant = new AtomicReference<>(VotingParticipant.restore(store.get(groupUid), uptime.get()));
     }
 
-    /** As it is now. */
-    VotingParticipant seat() { return seat.get(); }
+    /** Returns an immutable snapshot of the current state. */
+    VotingParticipant participant() { return participant.get(); }
 
-    /** By what this node is to run the group, and the votes for it. */
-    Optional<LeaseHolder> holder() {
-        return seat().holder();
+    /** Returns this node's quorum lease, or empty if the node was never assigned to run the group. */
+    Optional<LeaseHolder> leaseHolder() {
+        return participant().holder();
     }
 
-    void begins(long epoch) throws IOException {
+    /** Handles the group's first assignment. A node without persisted state seals all earlier epochs. */
+    void join(long epoch) throws IOException {
         var now = uptime.get();
-        promise(s -> s.join(epoch, now));
+        lockAndPersist(p -> p.join(epoch, now));
     }
 
-    void told(VotingConfig licence) throws IOException {
-        promise(s -> s.withConfig(licence));
+    /** Records that this node is assigned to run the group, with these voters. */
+    void configure(VotingConfig config) throws IOException {
+        lockAndPersist(p -> p.withConfig(config));
     }
 
-    void ended(long epoch) throws IOException {
-        promise(s -> s.release(epoch));
+    /** Records that this node will never run the group again under this epoch or an earlier one. */
+    void releaseLease(long epoch) throws IOException {
+        lockAndPersist(p -> p.release(epoch));
     }
 
-    private void promise(UnaryOperator<VotingParticipant> change) throws IOException {
-        writing.lock();
+    private void lockAndPersist(UnaryOperator<VotingParticipant> change) throws IOException {
+        writeLock.lock();
         try {
-            keep(change);
+            persistAndApply(change);
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 
-    /** Answers may come in meanwhile: they change nothing that is kept. */
-    private void keep(UnaryOperator<VotingParticipant> change) throws IOException {
-        home.persist(group, change.apply(seat()).persistentState());
-        seat.updateAndGet(change);
+    /** Applies the change to the latest state after the write. Responses may arrive meanwhile, but they change no persistent field. */
+    private void persistAndApply(UnaryOperator<VotingParticipant> change) throws IOException {
+        store.persist(groupUid, change.apply(participant()).persistentState());
+        participant.updateAndGet(change);
     }
 
+    /** Refuses all future votes up to this epoch. Does nothing while another node holds this node's vote or a write is in progress. */
     void seal(long epoch) throws IOException {
         var now = uptime.get();
-        if (seat().sealedEpoch() < epoch && seat().voter().isFree(now) && writing.tryLock()) {
+        if (participant().sealedEpoch() < epoch && participant().voter().isFree(now) && writeLock.tryLock()) {
             try {
-                keep(s -> s.seal(epoch, now));
+                persistAndApply(p -> p.seal(epoch, now));
             } finally {
-                writing.unlock();
+                writeLock.unlock();
             }
         }
     }
 
-    void end(long number) {
-        seat.updateAndGet(s -> s.requestPermanentVotes(number));
+    /** Makes the requests from this ID on ask for votes that never expire. */
+    void requestPermanentVotes(long requestId) {
+        participant.updateAndGet(p -> p.requestPermanentVotes(requestId));
     }
 
-    /** The next question to all voters, if this node is to run the group. */
-    Optional<VoteMessage.Request> asks(long number) {
+    /** Returns the request to send to all voters, or empty if this node is not assigned to run the group. */
+    Optional<VoteMessage.Request> nextRequest(long requestId) {
         var now = uptime.get();
-        return seat.updateAndGet(s -> s.recordRequest(number, now)).nextRequest(home.self(), now)
-                .map(q -> new VoteMessage.Request(group, number, q.epoch(), q.lock(), q.wantsVote()));
+        return participant.updateAndGet(p -> p.recordRequest(requestId, now)).nextRequest(store.self(), now)
+                .map(r -> new VoteMessage.Request(groupUid, requestId, r.epoch(), r.lock(), r.wantsVote()));
     }
 
-    /** Returns whether enough are there now to ask them for votes, and were not before. */
-    boolean answered(Member by, VoteMessage.Response note) {
-        var before = seat.getAndUpdate(s -> s.recordResponse(note.number(), by, note.granted(), note.highestEpoch()));
-        return !wants(before) && wants(seat());
+    /** Returns true if this response completes the pre-vote, so that real votes can be requested now. */
+    boolean recordResponse(Member voter, VoteMessage.Response response) {
+        var before = participant.getAndUpdate(
+                p -> p.recordResponse(response.requestId(), voter, response.granted(), response.highestEpoch()));
+        return !wantsVotes(before) && wantsVotes(participant());
     }
 
-    private boolean wants(VotingParticipant then) {
-        return then.nextRequest(home.self(), uptime.get()).filter(VoteRequest::wantsVote).isPresent();
+    private boolean wantsVotes(VotingParticipant state) {
+        return state.nextRequest(store.self(), uptime.get()).filter(VoteRequest::wantsVote).isPresent();
     }
 
     /**
-     * Empty while the disk is busy with the vote before.
+     * Decides on a vote request and persists the vote.
      *
-     * @param settled epochs and their nodes, where nothing runs any more
-     * @throws IOException if the disk does not keep it: then there is no answer
+     * @param settledEpochs the earlier epochs whose instances are proven stopped, with their nodes
+     * @return the response, or empty if a previous write is still in progress
+     * @throws IOException if the vote cannot be persisted; the caller must not respond
      */
-    Optional<VoteMessage.Response> answer(Member asks, VoteMessage.Request note, Map<Long, String> settled)
+    Optional<VoteMessage.Response> respond(Member requester, VoteMessage.Request request, Map<Long, String> settledEpochs)
             throws IOException {
-        if (!writing.tryLock()) {
+        if (!writeLock.tryLock()) {
             return Optional.empty();
         }
         try {
-            var answer = seat().respond(new VoteRequest(asks, note.epoch(), note.lock(), note.wantsVote()), uptime.get(),
-                    settled);
-            keep(s -> s.withVoter(answer.next()));
-            return Optional.of(new VoteMessage.Response(group, note.number(), answer.next().highestEpoch(), answer.granted()));
+            var decision = participant().respond(
+                    new VoteRequest(requester, request.epoch(), request.lock(), request.wantsVote()), uptime.get(),
+                    settledEpochs);
+            persistAndApply(p -> p.withVoter(decision.next()));
+            return Optional.of(new VoteMessage.Response(groupUid, request.requestId(), decision.next().highestEpoch(),
+                    decision.granted()));
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 
-    /** A node will not run the group again: this node's vote is free. It says so again and again. */
-    void over(Member by, VoteMessage.Release note) {
-        if (writing.tryLock()) {
+    /** Frees this node's vote if the sender holds it. The sender repeats the message every round, so one may be dropped. */
+    void onRelease(Member sender, VoteMessage.Release release) {
+        if (writeLock.tryLock()) {
             try {
-                seat.updateAndGet(s -> s.withVoter(s.voter().release(by, note.epoch())));
+                participant.updateAndGet(p -> p.withVoter(p.voter().release(sender, release.epoch())));
             } finally {
-                writing.unlock();
+                writeLock.unlock();
             }
         }
     }

@@ -2,30 +2,32 @@ package io.quorate.agent.vote;
 
 import java.time.Duration;
 
-/** What one node tells another about one group. */
+/** A message from one agent to another about one group. */
 sealed interface VoteMessage {
 
-    /** Its uid. */
-    String group();
+    String groupUid();
 
     /**
-     * It is to run the group, and asks for a vote.
+     * The sender is assigned to run the group and asks for the receiver's vote.
      *
-     * @param number that no other question of this node has
-     * @param lock for how long a vote is to be kept
-     * @param wantsVote whether it asks for a vote, or only who is there
+     * @param requestId unique among the sender's requests
+     * @param lock how long the voter must withhold its vote from other nodes
+     * @param wantsVote false for a pre-vote, which only checks that the voter is reachable and binds it to nothing
      */
-    record Request(String group, long number, long epoch, Duration lock, boolean wantsVote) implements VoteMessage {
+    record Request(String groupUid, long requestId, long epoch, Duration lock, boolean wantsVote) implements VoteMessage {
 
-        /** The same, as one who only looks whether anybody is there. */
         Request asPreVote() {
-            return new Request(group, number, epoch, lock, false);
+            return new Request(groupUid, requestId, epoch, lock, false);
         }
     }
 
-    /** @param highestEpoch epoch that the voter knows of */
-    record Response(String group, long number, long highestEpoch, boolean granted) implements VoteMessage {}
+    /**
+     * The response to the request with the same ID.
+     *
+     * @param highestEpoch the highest epoch for which the voter has recently been asked to vote
+     */
+    record Response(String groupUid, long requestId, long highestEpoch, boolean granted) implements VoteMessage {}
 
-    /** It will never run the group under this epoch again. */
-    record Release(String group, long epoch) implements VoteMessage {}
+    /** The sender will never run the group under this epoch again, so the receiver's vote is free before its lock expires. */
+    record Release(String groupUid, long epoch) implements VoteMessage {}
 }

@@ -4,12 +4,12 @@ import io.quorate.core.voting.Member;
 import java.util.List;
 
 /**
- * All that one node has to tell another one in a round.
+ * The messages that one agent sends to one peer in a round.
  *
- * @param nonce of who writes, which changes every few seconds
- * @param echo the last mark that came from the other: so it sees that nobody has recorded this letter and sends it again
+ * @param nonce the sender's current nonce, which changes every few seconds
+ * @param echo the last nonce received from the peer, which the peer uses to detect replayed packets
  */
-record VotePacket(Member from, long nonce, long echo, List<VoteMessage> messages) {
+record VotePacket(Member sender, long nonce, long echo, List<VoteMessage> messages) {
 
     VotePacket {
         messages = List.copyOf(messages);

@@ -16,122 +16,153 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Letters as datagrams. Each note is sealed with the key of its group, which only the group's owners have: a note that is not is
- * left out.
+ * Encodes vote packets as UDP datagrams. Each message is HMAC-signed with the key of its group, which only the group's owners have.
+ * Messages are not encrypted.
+ *
+ * <p>
+ * A datagram is one header followed by any number of messages. Integers are big-endian and signed, unless noted.
+ *
+ * <pre>
+ * Header, 26 + n bytes
+ * offset  size  content
+ *      0     1  format version: 1
+ *      1     8  the sender's member number
+ *      9     8  the sender's nonce
+ *     17     8  echo: the last nonce received from the peer, or 0
+ *     25     1  n, the length of the sender's node name, unsigned
+ *     26     n  the sender's node name in UTF-8
+ *
+ * Message, 58 bytes
+ * offset  size  Request               Response           Release
+ *      0    16  group UID             group UID          group UID
+ *     16     1  type: 0               type: 1            type: 2
+ *     17     1  1: vote, 0: pre-vote  1: granted, 0: no  1
+ *     18     8  request ID            request ID         0
+ *     26     8  epoch                 highest epoch      epoch
+ *     34     8  lock in milliseconds  0                  0
+ *     42    16  the first 16 bytes of HMAC-SHA256(group key, header + bytes 0 to 41 of this message)
+ * </pre>
+ *
+ * The HMAC covers the header, so a message cannot be attributed to another sender or be given a fresh echo.
  */
 final class VotePacketCodec {
 
-    /** Fits into one packet of any network. */
+    /** Stays below the usual MTU of 1500 bytes, to avoid IP fragmentation. */
     static final int MAX_DATAGRAM_BYTES = 1400;
 
-    /** Whoever raises it has agents read the one before as well: while they are upgraded, both are there. */
+    /** A release that raises the version must still decode the previous one, because both are in use during a rolling update. */
     private static final byte VERSION = 1;
-    private static final int NOTE = 42;
-    private static final int MAC = 16;
-    private static final String ALGORITHM = "HmacSHA256";
+    private static final int FIXED_HEADER_BYTES = 26;
+    private static final int BODY_BYTES = 42;
+    private static final int HMAC_BYTES = 16;
+    private static final String HMAC_ALGORITHM = "HmacSHA256";
 
-    private static final byte ASKS = 0;
-    private static final byte ANSWERS = 1;
-    private static final byte OVER = 2;
+    private static final byte REQUEST = 0;
+    private static final byte RESPONSE = 1;
+    private static final byte RELEASE = 2;
 
     private final Function<String, Optional<byte[]>> keys;
 
-    /** @param keys by the group's uid; empty for groups that this node knows nothing of */
+    /** @param keys returns the HMAC key for a group UID, or empty if this node has no assignment for the group */
     VotePacketCodec(Function<String, Optional<byte[]>> keys) {
         this.keys = keys;
     }
 
-    /** As many datagrams as it takes. */
-    List<ByteBuffer> encode(VotePacket letter) {
-        var head = head(letter.from(), letter.nonce(), letter.echo());
-        var all = new ArrayList<ByteBuffer>();
-        for (var note : letter.messages()) {
-            var key = keys.apply(note.group());
+    /** Splits the packet into as many datagrams as needed. Omits the messages of groups without a key. */
+    List<ByteBuffer> encode(VotePacket packet) {
+        var header = encodeHeader(packet.sender(), packet.nonce(), packet.echo());
+        var datagrams = new ArrayList<ByteBuffer>();
+        for (var message : packet.messages()) {
+            var key = keys.apply(message.groupUid());
             if (key.isEmpty()) {
                 continue;
             }
-            if (all.isEmpty() || all.getLast().remaining() < NOTE + MAC) {
-                all.add(ByteBuffer.allocate(MAX_DATAGRAM_BYTES).put(head));
+            if (datagrams.isEmpty() || datagrams.getLast().remaining() < BODY_BYTES + HMAC_BYTES) {
+                datagrams.add(ByteBuffer.allocate(MAX_DATAGRAM_BYTES).put(header));
             }
-            var bytes = bytes(note);
-            all.getLast().put(bytes).put(mac(key.get(), head, bytes));
+            var body = encodeBody(message);
+            datagrams.getLast().put(body).put(hmac(key.get(), header, body));
         }
-        all.forEach(ByteBuffer::flip);
-        return all;
+        datagrams.forEach(ByteBuffer::flip);
+        return datagrams;
     }
 
-    /** Empty for what no agent of this version has written. */
+    /**
+     * Returns the packet without the messages that are malformed, belong to an unknown group or have a wrong HMAC. Empty if the datagram
+     * is truncated or has another version. The header of a packet without messages is not authenticated.
+     */
     Optional<VotePacket> decode(ByteBuffer datagram) {
         try {
             if (datagram.get() != VERSION) {
                 return Optional.empty();
             }
-            var number = datagram.getLong();
-            var mark = datagram.getLong();
-            var repeats = datagram.getLong();
+            var memberNumber = datagram.getLong();
+            var nonce = datagram.getLong();
+            var echo = datagram.getLong();
             var name = new byte[datagram.get() & 0xff];
             datagram.get(name);
-            var from = new Member(new String(name, StandardCharsets.UTF_8), number);
-            var head = head(from, mark, repeats);
-            var notes = new ArrayList<VoteMessage>();
+            var sender = new Member(new String(name, StandardCharsets.UTF_8), memberNumber);
+            var header = encodeHeader(sender, nonce, echo);
+            var messages = new ArrayList<VoteMessage>();
             while (datagram.hasRemaining()) {
-                var bytes = new byte[NOTE];
-                var mac = new byte[MAC];
-                datagram.get(bytes).get(mac);
-                note(bytes).filter(n -> keys.apply(n.group())
-                        .filter(k -> MessageDigest.isEqual(mac, mac(k, head, bytes))).isPresent())
-                        .ifPresent(notes::add);
+                var body = new byte[BODY_BYTES];
+                var signature = new byte[HMAC_BYTES];
+                datagram.get(body).get(signature);
+                decodeBody(body).filter(message -> keys.apply(message.groupUid())
+                        .filter(key -> MessageDigest.isEqual(signature, hmac(key, header, body))).isPresent())
+                        .ifPresent(messages::add);
             }
-            return Optional.of(new VotePacket(from, mark, repeats, notes));
+            return Optional.of(new VotePacket(sender, nonce, echo, messages));
         } catch (BufferUnderflowException _) {
             return Optional.empty();
         }
     }
 
-    private static byte[] head(Member from, long mark, long repeats) {
-        var name = from.node().getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(26 + name.length).put(VERSION).putLong(from.number()).putLong(mark).putLong(repeats)
-                .put((byte) name.length).put(name).array();
+    private static byte[] encodeHeader(Member sender, long nonce, long echo) {
+        var name = sender.node().getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(FIXED_HEADER_BYTES + name.length).put(VERSION).putLong(sender.number()).putLong(nonce)
+                .putLong(echo).put((byte) name.length).put(name).array();
     }
 
-    private static byte[] bytes(VoteMessage note) {
-        return switch (note) {
-            case VoteMessage.Request n -> bytes(n, ASKS, n.wantsVote(), n.number(), n.epoch(), n.lock().toMillis());
-            case VoteMessage.Response n -> bytes(n, ANSWERS, n.granted(), n.number(), n.highestEpoch(), 0);
-            case VoteMessage.Release n -> bytes(n, OVER, true, 0, n.epoch(), 0);
+    private static byte[] encodeBody(VoteMessage message) {
+        return switch (message) {
+            case VoteMessage.Request m -> encodeBody(m, REQUEST, m.wantsVote(), m.requestId(), m.epoch(), m.lock().toMillis());
+            case VoteMessage.Response m -> encodeBody(m, RESPONSE, m.granted(), m.requestId(), m.highestEpoch(), 0);
+            case VoteMessage.Release m -> encodeBody(m, RELEASE, true, 0, m.epoch(), 0);
         };
     }
 
-    private static byte[] bytes(VoteMessage note, byte kind, boolean yes, long number, long epoch, long lock) {
-        var group = UUID.fromString(note.group());
-        var bytes = new byte[NOTE];
-        ByteBuffer.wrap(bytes).putLong(group.getMostSignificantBits()).putLong(group.getLeastSignificantBits())
-                .put(kind).put((byte) (yes ? 1 : 0)).putLong(number).putLong(epoch).putLong(lock);
-        return bytes;
+    private static byte[] encodeBody(VoteMessage message, byte type, boolean flag, long requestId, long epoch,
+            long lockMillis) {
+        var groupUid = UUID.fromString(message.groupUid());
+        var body = new byte[BODY_BYTES];
+        ByteBuffer.wrap(body).putLong(groupUid.getMostSignificantBits()).putLong(groupUid.getLeastSignificantBits())
+                .put(type).put((byte) (flag ? 1 : 0)).putLong(requestId).putLong(epoch).putLong(lockMillis);
+        return body;
     }
 
-    private static Optional<VoteMessage> note(byte[] from) {
-        var bytes = ByteBuffer.wrap(from);
-        var group = new UUID(bytes.getLong(), bytes.getLong()).toString();
-        var kind = bytes.get();
-        var yes = bytes.get() == 1;
-        var number = bytes.getLong();
+    private static Optional<VoteMessage> decodeBody(byte[] body) {
+        var bytes = ByteBuffer.wrap(body);
+        var groupUid = new UUID(bytes.getLong(), bytes.getLong()).toString();
+        var type = bytes.get();
+        var flag = bytes.get() == 1;
+        var requestId = bytes.getLong();
         var epoch = bytes.getLong();
         var lock = Duration.ofMillis(bytes.getLong());
-        return lock.isNegative() ? Optional.empty() : switch (kind) {
-            case ASKS -> Optional.of(new VoteMessage.Request(group, number, epoch, lock, yes));
-            case ANSWERS -> Optional.of(new VoteMessage.Response(group, number, epoch, yes));
-            case OVER -> Optional.of(new VoteMessage.Release(group, epoch));
+        return lock.isNegative() ? Optional.empty() : switch (type) {
+            case REQUEST -> Optional.of(new VoteMessage.Request(groupUid, requestId, epoch, lock, flag));
+            case RESPONSE -> Optional.of(new VoteMessage.Response(groupUid, requestId, epoch, flag));
+            case RELEASE -> Optional.of(new VoteMessage.Release(groupUid, epoch));
             default -> Optional.empty();
         };
     }
 
-    private static byte[] mac(byte[] key, byte[] head, byte[] note) {
+    private static byte[] hmac(byte[] key, byte[] header, byte[] body) {
         try {
-            var mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(key, ALGORITHM));
-            mac.update(head);
-            return ByteBuffer.allocate(MAC).put(mac.doFinal(note), 0, MAC).array();
+            var mac = Mac.getInstance(HMAC_ALGORITHM);
+            mac.init(new SecretKeySpec(key, HMAC_ALGORITHM));
+            mac.update(header);
+            return ByteBuffer.allocate(HMAC_BYTES).put(mac.doFinal(body), 0, HMAC_BYTES).array();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

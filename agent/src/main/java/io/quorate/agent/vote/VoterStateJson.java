@@ -12,14 +12,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * {@link VoterState} as they are written down.
+ * The file format of a {@link VoterState}. The component names are the JSON keys on the nodes' disks and must not change.
  *
- * @param schema changes only with what older versions must not touch
- * @param epoch that this node gave its word for last
- * @param holder who may run the group under it; nobody if null
- * @param lock for how many milliseconds that is kept
- * @param longer for how many it may live by earlier votes
- * @param licence null for a node that was never to run the group
+ * @param schema raised only for a change that older versions must reject
+ * @param epoch the epoch of this node's last vote
+ * @param holder the member that received the vote, or null if the epoch is sealed
+ * @param lock {@link PersistedVote#lock} in milliseconds
+ * @param longer {@link PersistedVote#inheritedLock} in milliseconds
+ * @param licence {@link VoterState#config}, or null if this node was never assigned to run the group
+ * @param over {@link VoterState#released}
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record VoterStateJson(int schema, long epoch, Member holder, long lock, long longer, VotingConfigJson licence,
@@ -27,25 +28,25 @@ record VoterStateJson(int schema, long epoch, Member holder, long lock, long lon
 
     private static final int SCHEMA = 1;
 
-    static String write(VoterState promises) {
-        var word = promises.vote();
-        return Json.write(new VoterStateJson(SCHEMA, word.epoch(), word.holder().orElse(null), word.lock().toMillis(),
-                word.inheritedLock().toMillis(),
-                promises.config().map(VotingConfigJson::of).orElse(null), promises.released()));
+    static String write(VoterState state) {
+        var vote = state.vote();
+        return Json.write(new VoterStateJson(SCHEMA, vote.epoch(), vote.holder().orElse(null), vote.lock().toMillis(),
+                vote.inheritedLock().toMillis(), state.config().map(VotingConfigJson::of).orElse(null), state.released()));
     }
 
-    /** @throws IllegalArgumentException if it is not whole, or of a later version */
+    /** @throws IllegalArgumentException if the text is malformed, incomplete or has another schema */
     static VoterState read(String text) {
         try {
-            var file = Json.read(text, new TypeReference<VoterStateJson>() {
+            var json = Json.read(text, new TypeReference<VoterStateJson>() {
             });
-            if (file.schema() != SCHEMA) {
-                throw new IllegalArgumentException("schema " + file.schema() + "; this version knows " + SCHEMA);
+            if (json.schema() != SCHEMA) {
+                throw new IllegalArgumentException(
+                        "it has schema " + json.schema() + ", but this version supports only schema " + SCHEMA);
             }
             return new VoterState(
-                    new PersistedVote(file.epoch(), Optional.ofNullable(file.holder()), Duration.ofMillis(file.lock()),
-                            Duration.ofMillis(file.longer())),
-                    Optional.ofNullable(file.licence()).map(VotingConfigJson::toConfig), file.over());
+                    new PersistedVote(json.epoch(), Optional.ofNullable(json.holder()), Duration.ofMillis(json.lock()),
+                            Duration.ofMillis(json.longer())),
+                    Optional.ofNullable(json.licence()).map(VotingConfigJson::toConfig), json.over());
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(Json.words(e), e);
         }

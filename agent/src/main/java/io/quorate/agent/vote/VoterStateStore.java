@@ -27,124 +27,136 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What this node must not forget, in a folder of its own. One process alone speaks for it. If anything of it is lost, the node
- * becomes somebody else, who has promised nothing and has no vote yet.
+ * Persists this node's identity as a voter and its state for each group. An exclusive file lock ensures that only one process votes for
+ * the node.
+ *
+ * <p>
+ * A voter that has forgotten a vote could vote twice in one epoch. So if any state file is corrupt or the identity is missing, the store
+ * sets all state aside and creates a new {@link Member}, whose votes count in no existing voting configuration.
+ *
+ * <pre>
+ * lock              locked by the process that uses the directory
+ * next              locked by a process that is waiting for the directory
+ * state/member      the node's name and random member number
+ * state/GROUP_UID   one {@link VoterStateJson} per group
+ * broken-N/         an earlier state directory that was set aside
+ * </pre>
  */
 public final class VoterStateStore implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(VoterStateStore.class);
-    private static final String PRIVATE = "rwx------";
-    private static final String MEMBER = "member";
-    /** Whoever waits for the folder has locked it. */
-    private static final String NEXT = "next";
+    private static final String OWNER_ONLY = "rwx------";
+    private static final String MEMBER_FILE = "member";
+    private static final String SUCCESSOR_LOCK_FILE = "next";
 
-    private final Path state;
-    private final FileChannel lock;
+    private final Path stateDirectory;
+    private final FileChannel directoryLock;
     private final Member self;
-    private final Map<String, VoterState> groups = new ConcurrentHashMap<>();
-    /** Groups of which something else may be on the disk, as the last write has failed. */
-    private final Set<String> doubtful = ConcurrentHashMap.newKeySet();
-    /** Many may write at once, and none once the folder is let go. */
-    private final ReadWriteLock open = new ReentrantReadWriteLock();
+    /** By group UID. */
+    private final Map<String, VoterState> states = new ConcurrentHashMap<>();
+    /** The groups whose last write failed, so that the file may differ from {@link #states}. */
+    private final Set<String> dirtyGroups = ConcurrentHashMap.newKeySet();
+    /** Writers share this lock and {@link #close} takes it exclusively, so that no write outlasts the directory lock. */
+    private final ReadWriteLock closeLock = new ReentrantReadWriteLock();
 
-    private VoterStateStore(Path state, FileChannel lock, String node) throws IOException {
-        this.state = state;
-        this.lock = lock;
-        Files.createDirectories(state);
-        var member = state.resolve(MEMBER);
-        if (Files.exists(member)) {
-            self = member(AtomicFile.read(member), node);
-            read();
-        } else if (empty()) {
+    private VoterStateStore(Path stateDirectory, FileChannel directoryLock, String node) throws IOException {
+        this.stateDirectory = stateDirectory;
+        this.directoryLock = directoryLock;
+        Files.createDirectories(stateDirectory);
+        var memberFile = stateDirectory.resolve(MEMBER_FILE);
+        if (Files.exists(memberFile)) {
+            self = parseMember(AtomicFile.read(memberFile), node);
+            loadStates();
+        } else if (isEmpty()) {
             self = new Member(node, new SecureRandom().nextLong(Long.MAX_VALUE));
-            AtomicFile.write(member, Json.write(self));
+            AtomicFile.write(memberFile, Json.write(self));
         } else {
-            throw new IllegalArgumentException("file " + MEMBER + " is missing");
+            throw new IllegalArgumentException("the file " + MEMBER_FILE + " is missing");
         }
     }
 
     /**
-     * Waits until no other process speaks for this folder.
+     * Opens the store. Blocks until no other process holds the directory's lock.
      *
-     * @throws IOException if it can't be written to
+     * @throws IOException if the directory cannot be read or written
      */
-    public static VoterStateStore open(Path folder, String node) throws IOException {
-        Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(PRIVATE)));
-        var lock = file(folder, "lock");
+    public static VoterStateStore open(Path directory, String node) throws IOException {
+        Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY)));
+        var directoryLock = openLockFile(directory, "lock");
         try {
-            try (var next = file(folder, NEXT)) {
-                next.lock();
-                lock.lock();
+            try (var successorLock = openLockFile(directory, SUCCESSOR_LOCK_FILE)) {
+                successorLock.lock();
+                directoryLock.lock();
             }
-            var state = folder.resolve("state");
+            var stateDirectory = directory.resolve("state");
             try {
-                return new VoterStateStore(state, lock, node);
+                return new VoterStateStore(stateDirectory, directoryLock, node);
             } catch (IllegalArgumentException e) {
-                LOG.warn("{}: {}; it is set aside, and this node gets a vote again with the next licence", state,
-                        e.getMessage());
-                setAside(state);
-                return new VoterStateStore(state, lock, node);
+                LOG.warn("Cannot use the voter state in {}; setting it aside and starting as a new voter, whose votes count from"
+                        + " each group's next epoch: {}", stateDirectory, e.getMessage());
+                setAside(stateDirectory);
+                return new VoterStateStore(stateDirectory, directoryLock, node);
             }
         } catch (IOException | RuntimeException e) {
-            lock.close();
+            directoryLock.close();
             throw e;
         }
     }
 
-    private static FileChannel file(Path folder, String name) throws IOException {
-        return FileChannel.open(folder.resolve(name), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    private static FileChannel openLockFile(Path directory, String name) throws IOException {
+        return FileChannel.open(directory.resolve(name), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
-    /** Whether another process waits to speak for this folder. */
+    /** Returns whether another process is waiting in {@link #open}. */
     boolean hasSuccessor() throws IOException {
-        try (var next = file(state.getParent(), NEXT); var free = next.tryLock()) {
-            return free == null;
+        try (var file = openLockFile(stateDirectory.getParent(), SUCCESSOR_LOCK_FILE); var lock = file.tryLock()) {
+            return lock == null;
         } catch (OverlappingFileLockException _) {
             return true;
         }
     }
 
-    /** Why nothing more can be kept, if that is so. */
+    /** Returns why no state can be persisted, or empty if it can. */
     Optional<String> problem() {
-        return DiskSpace.problem(state.getParent());
+        return DiskSpace.problem(stateDirectory.getParent());
     }
 
-    private static void setAside(Path state) throws IOException {
+    private static void setAside(Path stateDirectory) throws IOException {
         var number = 1;
-        while (Files.exists(state.resolveSibling("broken-" + number))) {
+        while (Files.exists(stateDirectory.resolveSibling("broken-" + number))) {
             number++;
         }
-        Files.move(state, state.resolveSibling("broken-" + number), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(stateDirectory, stateDirectory.resolveSibling("broken-" + number), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private static Member member(String text, String node) {
+    private static Member parseMember(String text, String node) {
         try {
             var member = Json.read(text, new TypeReference<Member>() {
             });
             if (!node.equals(member.node())) {
-                throw new IllegalArgumentException("it is of node " + member.node() + ", and this is " + node);
+                throw new IllegalArgumentException("the state belongs to node " + member.node() + ", but this node is " + node);
             }
             return member;
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(MEMBER + ": " + Json.words(e), e);
+            throw new IllegalArgumentException("the file " + MEMBER_FILE + " is invalid: " + Json.words(e), e);
         }
     }
 
-    private boolean empty() throws IOException {
-        try (var files = Files.list(state)) {
+    private boolean isEmpty() throws IOException {
+        try (var files = Files.list(stateDirectory)) {
             return files.allMatch(AtomicFile::isTemporary);
         }
     }
 
-    private void read() throws IOException {
-        try (var files = Files.newDirectoryStream(state)) {
+    private void loadStates() throws IOException {
+        try (var files = Files.newDirectoryStream(stateDirectory)) {
             for (var file : files) {
                 var name = file.getFileName().toString();
-                if (!name.equals(MEMBER) && !AtomicFile.isTemporary(file)) {
+                if (!name.equals(MEMBER_FILE) && !AtomicFile.isTemporary(file)) {
                     try {
-                        groups.put(name, VoterStateJson.read(AtomicFile.read(file)));
+                        states.put(name, VoterStateJson.read(AtomicFile.read(file)));
                     } catch (RuntimeException e) {
-                        throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
+                        throw new IllegalArgumentException("the file " + name + " is invalid: " + e.getMessage(), e);
                     }
                 }
             }
@@ -153,59 +165,60 @@ public final class VoterStateStore implements AutoCloseable {
 
     public Member self() { return self; }
 
-    /** Uids of those about which anything was promised. */
+    /** Returns the UIDs of the groups that have persisted state. */
     Set<String> groups() {
-        return Set.copyOf(groups.keySet());
+        return Set.copyOf(states.keySet());
     }
 
-    /** @param group its uid */
-    VoterState get(String group) {
-        return groups.getOrDefault(group, VoterState.NONE);
+    VoterState get(String groupUid) {
+        return states.getOrDefault(groupUid, VoterState.NONE);
     }
 
     /**
-     * It is on the disk on return, and outlasts a power cut. Of one group, one caller at a time.
+     * Writes the state with fsync, unless it is unchanged. Callers must serialise the calls for one group.
      *
-     * @throws IOException if the disk is full, or broken, or the folder was let go: then nothing was promised
+     * @throws IOException if the disk is full or faulty, or the store is closed; the caller must not act on the new state
      */
-    void persist(String group, VoterState promises) throws IOException {
-        open.readLock().lock();
+    void persist(String groupUid, VoterState state) throws IOException {
+        closeLock.readLock().lock();
         try {
-            if (!lock.isOpen()) {
-                throw new ClosedChannelException();
-            }
-            if (!promises.equals(groups.get(group)) || doubtful.contains(group)) {
-                doubtful.add(group);
-                AtomicFile.write(state.resolve(group), VoterStateJson.write(promises));
-                doubtful.remove(group);
-                groups.put(group, promises);
+            requireOpen();
+            if (!state.equals(states.get(groupUid)) || dirtyGroups.contains(groupUid)) {
+                dirtyGroups.add(groupUid);
+                AtomicFile.write(stateDirectory.resolve(groupUid), VoterStateJson.write(state));
+                dirtyGroups.remove(groupUid);
+                states.put(groupUid, state);
             }
         } finally {
-            open.readLock().unlock();
+            closeLock.readLock().unlock();
         }
     }
 
-    /** The group is gone, and no other will have its uid. */
-    void remove(String group) throws IOException {
-        open.readLock().lock();
+    /** Deletes the state of a group that was deleted or no longer lists this node. */
+    void remove(String groupUid) throws IOException {
+        closeLock.readLock().lock();
         try {
-            if (!lock.isOpen()) {
-                throw new ClosedChannelException();
-            }
-            AtomicFile.delete(state.resolve(group));
-            groups.remove(group);
+            requireOpen();
+            AtomicFile.delete(stateDirectory.resolve(groupUid));
+            states.remove(groupUid);
         } finally {
-            open.readLock().unlock();
+            closeLock.readLock().unlock();
+        }
+    }
+
+    private void requireOpen() throws ClosedChannelException {
+        if (!directoryLock.isOpen()) {
+            throw new ClosedChannelException();
         }
     }
 
     @Override
     public void close() throws IOException {
-        open.writeLock().lock();
+        closeLock.writeLock().lock();
         try {
-            lock.close();
+            directoryLock.close();
         } finally {
-            open.writeLock().unlock();
+            closeLock.writeLock().unlock();
         }
     }
 }

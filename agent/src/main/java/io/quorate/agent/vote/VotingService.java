@@ -32,201 +32,222 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node does with the others that own the same groups: they ask each other for votes, and answer. It needs no API server
- * for it, and no operator. What fails or gets lost is asked for again in the next round.
+ * Exchanges votes over UDP with the agents of the other owners of this node's groups. It needs neither the API server nor the operator.
+ * There are no retransmissions: each round repeats all requests, so a lost packet or a failed write costs one round.
+ *
+ * <p>
+ * Replay protection: each packet carries the sender's nonce and echoes the receiver's. A request that echoes neither the current nor the
+ * previous nonce is treated as a pre-vote, so a replayed packet cannot keep a vote locked. The response tells a legitimate sender the
+ * current nonce.
  */
 public final class VotingService implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(VotingService.class);
-    /** Votes that are written down at the same time. A slow disk must not hold up what needs none. */
-    private static final int WRITERS = 8;
-    /** So long a mark is the last one. */
-    private static final Duration MARK = Duration.ofSeconds(5);
+    /** Limits concurrent fsyncs. They run off the listener thread, so that a slow disk does not delay incoming responses. */
+    private static final int MAX_WRITER_THREADS = 8;
+    private static final Duration NONCE_INTERVAL = Duration.ofSeconds(5);
 
-    private final VoterStateStore home;
+    private final VoterStateStore store;
     private final Supplier<Duration> uptime;
     private final DatagramChannel channel;
     private final InetSocketAddress address;
     private final Thread listener;
-    private final AtomicLong number = new AtomicLong(new SecureRandom().nextLong());
-    private final long firstMark = new SecureRandom().nextLong();
-    /** The last marks of the others. */
-    private final Map<Member, Long> marks = new ConcurrentHashMap<>();
-    private final Map<String, GroupVoter> votes = new ConcurrentHashMap<>();
+    /** Starts at a random value, so that a response to a request from before a restart matches no new request. */
+    private final AtomicLong requestIds = new AtomicLong(new SecureRandom().nextLong());
+    private final long nonceBase = new SecureRandom().nextLong();
+    /** The last nonce received from each peer. */
+    private final Map<Member, Long> peerNonces = new ConcurrentHashMap<>();
+    /** By group UID, like the maps below. */
+    private final Map<String, GroupVoter> voters = new ConcurrentHashMap<>();
     private final Map<String, Assignment> assignments = new ConcurrentHashMap<>();
-    /** Groups that have left this node, and up to when the others wait for them unless they hear of it. */
-    private final Map<String, Duration> left = new ConcurrentHashMap<>();
-    private final VotePacketCodec format = new VotePacketCodec(
-            g -> assignment(g).map(d -> d.key().getBytes(StandardCharsets.UTF_8)));
-    private final Set<String> leaving = ConcurrentHashMap.newKeySet();
-    private final ExecutorService leavers = Executors
-            .newSingleThreadExecutor(Thread.ofPlatform().daemon().name("leaving").factory());
-    private final ExecutorService writers = new ThreadPoolExecutor(0, WRITERS, 10, TimeUnit.SECONDS,
-            new SynchronousQueue<>(), Thread.ofPlatform().daemon().name("votes").factory(),
+    /** Until when to announce a released lease. After that time the peers' locks have expired anyway. */
+    private final Map<String, Duration> announceReleaseUntil = new ConcurrentHashMap<>();
+    private final VotePacketCodec codec = new VotePacketCodec(
+            groupUid -> assignment(groupUid).map(a -> a.key().getBytes(StandardCharsets.UTF_8)));
+    /** The groups whose release is being persisted. */
+    private final Set<String> pendingReleases = ConcurrentHashMap.newKeySet();
+    private final ExecutorService releaseWriter = Executors
+            .newSingleThreadExecutor(Thread.ofPlatform().daemon().name("release-writer").factory());
+    /** Has no queue: when all threads are busy, the requests are dropped and the next round repeats them. */
+    private final ExecutorService voteWriters = new ThreadPoolExecutor(0, MAX_WRITER_THREADS, 10, TimeUnit.SECONDS,
+            new SynchronousQueue<>(), Thread.ofPlatform().daemon().name("vote-writer").factory(),
             new ThreadPoolExecutor.DiscardPolicy());
 
     /**
-     * @param uptime of this machine
-     * @param address where the other nodes' agents reach this one
+     * Starts listening for vote packets.
+     *
+     * @param uptime the time since this node booted
+     * @param address the UDP address on which other agents reach this one
      */
-    public VotingService(VoterStateStore home, Supplier<Duration> uptime, InetSocketAddress address)
-            throws IOException {
-        this.home = home;
+    public VotingService(VoterStateStore store, Supplier<Duration> uptime, InetSocketAddress address) throws IOException {
+        this.store = store;
         this.uptime = uptime;
-        home.groups().forEach(this::votes);
+        store.groups().forEach(this::voter);
         channel = DatagramChannel.open().bind(address);
         this.address = (InetSocketAddress) channel.getLocalAddress();
-        listener = Thread.ofPlatform().name("letters").daemon().start(this::listen);
+        listener = Thread.ofPlatform().name("vote-listener").daemon().start(this::listen);
     }
 
-    /** Who it is, for the others. */
-    public Member self() { return home.self(); }
+    /** Returns this node's identity as a voter. */
+    public Member self() { return store.self(); }
 
     public InetSocketAddress address() { return address; }
 
-    /** Why it can't promise anything more. */
+    /** Returns why votes cannot be persisted, or empty if they can. */
     public Optional<String> problem() {
-        return home.problem();
+        return store.problem();
     }
 
-    /** Whether another process waits to speak for this node. */
+    /** Returns whether another agent process is waiting to take over on this node. */
     public boolean hasSuccessor() throws IOException {
-        return home.hasSuccessor();
+        return store.hasSuccessor();
     }
 
-    /** It is told of a group that lists this node. What is older than what it knows, it has been told late. */
-    public void assign(Assignment duty) throws IOException {
-        var known = Math.max(assignment(duty.groupUid()).map(Assignment::epoch).orElse(0L),
-                leaseHolder(duty.groupUid()).map(h -> h.config().epoch()).orElse(0L));
-        if (duty.epoch() < known) {
+    /** Applies an assignment. Ignores one with an older epoch than this node knows, such as one from a former leader. */
+    public void assign(Assignment assignment) throws IOException {
+        var groupUid = assignment.groupUid();
+        var knownEpoch = Math.max(assignment(groupUid).map(Assignment::epoch).orElse(0L),
+                leaseHolder(groupUid).map(h -> h.config().epoch()).orElse(0L));
+        if (assignment.epoch() < knownEpoch) {
             return;
         }
-        if (!assignments.containsKey(duty.groupUid())) {
-            votes(duty.groupUid()).begins(duty.epoch());
+        if (!assignments.containsKey(groupUid)) {
+            voter(groupUid).join(assignment.epoch());
         }
-        if (duty.config().isPresent()) {
-            votes(duty.groupUid()).told(duty.config().get());
-            left.remove(duty.groupUid());
+        if (assignment.config().isPresent()) {
+            voter(groupUid).configure(assignment.config().get());
+            announceReleaseUntil.remove(groupUid);
         }
-        assignments.merge(duty.groupUid(), duty.retainingConfig(leaseHolder(duty.groupUid())), Assignment::updatedBy);
+        assignments.merge(groupUid, assignment.retainingConfig(leaseHolder(groupUid)), Assignment::updatedBy);
     }
 
-    /** It promises what it is asked to where nobody has its vote. That may take as long as the disk does. */
+    /** Seals the epochs that the operator asked to seal, in each group where this node's vote is free. Blocks on the disk. */
     public void sealEpochs() {
-        for (var duty : assignments.values()) {
+        for (var assignment : assignments.values()) {
             try {
-                votes(duty.groupUid()).seal(duty.epochToSeal());
+                voter(assignment.groupUid()).seal(assignment.epochToSeal());
             } catch (IOException e) {
-                LOG.error("nobody can follow for group {}, as it can't be written down: {}", duty.name(),
-                        e.toString());
+                LOG.error("Cannot persist the epoch seal of group {}; retrying in 1s, and its failover may be delayed: {}",
+                        assignment.name(), e.toString());
             }
         }
     }
 
-    /** It will not be here to ask again: what runs by votes needs some that last, and what does not is to run elsewhere. */
-    public void requestPermanentVotes(Set<String> running) {
-        running.forEach(g -> votes(g).end(number.incrementAndGet()));
+    /**
+     * Requests votes that never expire, because no agent will be left to renew the leases. Pass only the groups that are running here:
+     * the others must remain free to start elsewhere.
+     */
+    public void requestPermanentVotes(Set<String> runningGroups) {
+        runningGroups.forEach(groupUid -> voter(groupUid).requestPermanentVotes(requestIds.incrementAndGet()));
     }
 
-    /** Whether a group runs here by votes that never run out. */
-    public boolean hasPermanentLease(String group) {
-        return votes(group).seat().hasPermanentLease();
+    /** Returns whether a majority has granted this node votes that never expire. */
+    public boolean hasPermanentLease(String groupUid) {
+        return voter(groupUid).participant().hasPermanentLease();
     }
 
-    /** Whether anybody may still want this node's vote for good. */
+    /** Returns whether any node holds an expiring vote of this node, and so may still request a permanent one. */
     public boolean hasExpiringGrant() {
-        return votes.values().stream().anyMatch(v -> v.seat().hasExpiringGrant(uptime.get()));
+        return voters.values().stream().anyMatch(v -> v.participant().hasExpiringGrant(uptime.get()));
     }
 
-    /** Who has this node's vote now. */
-    public Optional<Member> votedFor(String group) {
-        return votes(group).seat().currentGrantee(uptime.get());
+    /** Returns the member that holds this node's vote now. */
+    public Optional<Member> votedFor(String groupUid) {
+        return voter(groupUid).participant().currentGrantee(uptime.get());
     }
 
-    /** Groups for which whoever has this node's vote has fallen silent. */
+    /** Returns the UIDs of the groups in which the holder of this node's vote has stopped renewing it. */
     public Set<String> groupsWithOverdueHolder() {
-        return votes.entrySet().stream().filter(v -> v.getValue().seat().voter().isRenewalOverdue(uptime.get()))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+        return voters.entrySet().stream().filter(v -> v.getValue().participant().voter().isRenewalOverdue(uptime.get()))
+                .map(Map.Entry::getKey).collect(Collectors.toSet());
     }
 
-    /** The last epoch that it gave its vote for. */
-    public long lastVotedEpoch(String group) {
-        return votes(group).seat().voter().vote().epoch();
+    public long lastVotedEpoch(String groupUid) {
+        return voter(groupUid).participant().voter().vote().epoch();
     }
 
-    /** Up to which epoch nobody will get it any more. */
-    public long sealedEpoch(String group) {
-        return votes(group).seat().sealedEpoch();
+    /** Returns the epoch up to which this node refuses all votes. */
+    public long sealedEpoch(String groupUid) {
+        return voter(groupUid).participant().sealedEpoch();
     }
 
-    /** The group is gone, or goes on without this node. */
-    public void remove(String group) throws IOException {
-        assignments.remove(group);
-        left.remove(group);
-        votes.remove(group);
-        home.remove(group);
+    /** Drops all state of a group that was deleted or no longer lists this node. */
+    public void remove(String groupUid) throws IOException {
+        assignments.remove(groupUid);
+        announceReleaseUntil.remove(groupUid);
+        voters.remove(groupUid);
+        store.remove(groupUid);
     }
 
-    public Optional<Assignment> assignment(String group) { return Optional.ofNullable(assignments.get(group)); }
+    public Optional<Assignment> assignment(String groupUid) { return Optional.ofNullable(assignments.get(groupUid)); }
 
     public List<Assignment> assignments() { return List.copyOf(assignments.values()); }
 
-    /** By what it is to run a group, and the votes that it has. */
-    public Optional<LeaseHolder> leaseHolder(String group) {
-        return Optional.ofNullable(votes.get(group)).flatMap(GroupVoter::holder);
+    /** Returns this node's quorum lease, or empty if the node was never assigned to run the group. */
+    public Optional<LeaseHolder> leaseHolder(String groupUid) {
+        return Optional.ofNullable(voters.get(groupUid)).flatMap(GroupVoter::leaseHolder);
     }
 
-    private GroupVoter votes(String group) {
-        return votes.computeIfAbsent(group, g -> new GroupVoter(g, home, uptime));
+    private GroupVoter voter(String groupUid) {
+        return voters.computeIfAbsent(groupUid, _ -> new GroupVoter(groupUid, store, uptime));
     }
 
-    /** Nothing of the group runs here any more, nor will under this epoch: the others need not wait. No disk holds the caller up. */
-    public void left(String group, long epoch) {
-        var holder = leaseHolder(group).filter(h -> !h.released() && h.config().epoch() <= epoch);
-        if (holder.isPresent() && leaving.add(group)) {
-            leavers.execute(() -> {
+    /**
+     * Releases the lease, so that the next owner need not wait for the locks to expire. The caller guarantees that no pod of the group runs
+     * here, or will start here, under this epoch. Returns at once; the release is announced after a background thread has persisted it.
+     */
+    public void releaseLease(String groupUid, long epoch) {
+        var holder = leaseHolder(groupUid).filter(h -> !h.released() && h.config().epoch() <= epoch);
+        if (holder.isPresent() && pendingReleases.add(groupUid)) {
+            releaseWriter.execute(() -> {
                 try {
-                    votes(group).ended(epoch);
-                    left.put(group, uptime.get().plus(holder.get().config().timing().lock()));
+                    voter(groupUid).releaseLease(epoch);
+                    announceReleaseUntil.put(groupUid, uptime.get().plus(holder.get().config().timing().lock()));
                 } catch (IOException e) {
-                    LOG.error("the others wait for a group that has left, as it can't be written down: {}",
-                            e.toString());
+                    LOG.error("Cannot persist the lease release of group {}; retrying, and its next owner may have to wait for"
+                            + " the lease to expire: {}", groupName(groupUid), e.toString());
                 } finally {
-                    leaving.remove(group);
+                    pendingReleases.remove(groupUid);
                 }
             });
         }
     }
 
-    /** It asks for the votes that it needs, and tells which it needs no more. */
+    private String groupName(String groupUid) { return assignment(groupUid).map(Assignment::name).orElse(groupUid); }
+
+    /** Sends a request for each group that this node is assigned to run, and announces each recently released lease. */
     public void runRound() {
-        left.values().removeIf(t -> uptime.get().compareTo(t) >= 0);
-        ask(assignments.values(), _ -> true);
+        announceReleaseUntil.values().removeIf(deadline -> uptime.get().compareTo(deadline) >= 0);
+        sendToPeers(assignments.values(), _ -> true);
     }
 
-    private void ask(Collection<Assignment> about, Predicate<Member> whom) {
-        var letters = new HashMap<Map.Entry<Member, InetSocketAddress>, List<VoteMessage>>();
-        for (var duty : about) {
-            note(duty).ifPresent(note -> duty.peers().entrySet().stream().filter(o -> whom.test(o.getKey()))
-                    .forEach(owner -> letters.computeIfAbsent(owner, _ -> new ArrayList<>()).add(note)));
+    /** Batches the messages of all given groups into one packet per peer. */
+    private void sendToPeers(Collection<Assignment> groups, Predicate<Member> recipients) {
+        var outbox = new HashMap<Map.Entry<Member, InetSocketAddress>, List<VoteMessage>>();
+        for (var assignment : groups) {
+            nextMessage(assignment).ifPresent(message -> assignment.peers().entrySet().stream()
+                    .filter(peer -> recipients.test(peer.getKey()))
+                    .forEach(peer -> outbox.computeIfAbsent(peer, _ -> new ArrayList<>()).add(message)));
         }
-        letters.forEach((to, notes) -> {
-            if (to.getKey().equals(self())) {
-                // One task, like a letter of another node: there are more groups than writers.
-                writers.execute(() -> notes.forEach(n -> read(self(), n).ifPresent(a -> answered(self(), a, false))));
+        outbox.forEach((peer, messages) -> {
+            if (peer.getKey().equals(self())) {
+                // Use one task, as for a packet from a peer. With a task per group, the pool would drop some of them.
+                voteWriters.execute(() -> messages
+                        .forEach(m -> respond(self(), m).ifPresent(response -> onResponse(self(), response, false))));
             } else {
-                send(to.getValue(), notes, marks.getOrDefault(to.getKey(), 0L));
+                send(peer.getValue(), messages, peerNonces.getOrDefault(peer.getKey(), 0L));
             }
         });
     }
 
-    private Optional<VoteMessage> note(Assignment duty) {
-        // Where votes do not count it goes on to look who is there: they may count again.
-        return duty.config().isPresent() || duty.withdrawn() && !duty.pods().isEmpty()
-                ? votes(duty.groupUid()).asks(number.incrementAndGet()).map(a -> duty.withdrawn() ? a.asPreVote() : a)
-                : leaseHolder(duty.groupUid()).filter(h -> h.released() && left.containsKey(duty.groupUid()))
-                        .map(h -> new VoteMessage.Release(duty.groupUid(), h.config().epoch()));
+    private Optional<VoteMessage> nextMessage(Assignment assignment) {
+        var groupUid = assignment.groupUid();
+        // While voting is withdrawn, keep sending pre-votes: they show when the peers are reachable and voting can resume.
+        return assignment.config().isPresent() || assignment.withdrawn() && !assignment.pods().isEmpty()
+                ? voter(groupUid).nextRequest(requestIds.incrementAndGet())
+                        .map(request -> assignment.withdrawn() ? request.asPreVote() : request)
+                : leaseHolder(groupUid).filter(h -> h.released() && announceReleaseUntil.containsKey(groupUid))
+                        .map(h -> new VoteMessage.Release(groupUid, h.config().epoch()));
     }
 
     private void listen() {
@@ -234,95 +255,101 @@ public final class VotingService implements AutoCloseable {
         while (channel.isOpen()) {
             try {
                 channel.receive(datagram.clear());
-                format.decode(datagram.flip()).ifPresent(this::read);
+                codec.decode(datagram.flip()).ifPresent(this::onPacket);
             } catch (ClosedChannelException _) {
                 return;
             } catch (IOException | RuntimeException | OutOfMemoryError e) {
-                // Also where the machine has no room for one more thread: the next letter may be read.
-                LOG.warn("letters: {}", e.toString());
+                // The JVM also throws OutOfMemoryError when the node cannot create another thread. The next packet may succeed.
+                LOG.warn("Cannot process a vote packet on {}; dropping it: {}", address, e.toString());
             }
         }
     }
 
-    private long mark() { return firstMark + uptime.get().dividedBy(MARK); }
+    private long currentNonce() { return nonceBase + uptime.get().dividedBy(NONCE_INTERVAL); }
 
-    /** What never waits for the disk is read at once. */
-    private void read(VotePacket letter) {
-        if (letter.messages().isEmpty()) {
+    /** Handles responses on the listener thread, and passes the messages that may wait for the disk to a writer thread. */
+    private void onPacket(VotePacket packet) {
+        if (packet.messages().isEmpty()) {
             return;
         }
-        var age = mark() - letter.echo();
-        var fresh = age == 0 || age == 1;
-        var before = fresh ? marks.put(letter.from(), letter.nonce()) : Long.valueOf(letter.nonce());
-        // After a start it may be any number.
-        var met = before == null || letter.nonce() != before && letter.nonce() != before + 1;
-        var asked = new ArrayList<VoteMessage>();
-        for (var note : letter.messages()) {
-            switch (note) {
-                case VoteMessage.Request asks -> asked.add(fresh ? asks : asks.asPreVote());
-                case VoteMessage.Release _ -> asked.add(note);
-                case VoteMessage.Response answers -> answered(letter.from(), answers, met);
+        var echoAge = currentNonce() - packet.echo();
+        var fresh = echoAge == 0 || echoAge == 1;
+        var previousNonce = fresh ? peerNonces.put(packet.sender(), packet.nonce()) : Long.valueOf(packet.nonce());
+        // A peer that has restarted has a new random nonce.
+        var learnedNonce = previousNonce == null || packet.nonce() != previousNonce && packet.nonce() != previousNonce + 1;
+        var forWriter = new ArrayList<VoteMessage>();
+        for (var message : packet.messages()) {
+            switch (message) {
+                case VoteMessage.Request request -> forWriter.add(fresh ? request : request.asPreVote());
+                case VoteMessage.Release _ -> forWriter.add(message);
+                case VoteMessage.Response response -> onResponse(packet.sender(), response, learnedNonce);
             }
         }
-        if (!asked.isEmpty()) {
-            writers.execute(() -> {
-                var answers = new HashMap<InetSocketAddress, List<VoteMessage>>();
-                for (var note : asked) {
-                    var where = assignment(note.group()).map(d -> d.peers().get(letter.from()));
-                    where.flatMap(_ -> read(letter.from(), note)).ifPresent(
-                            a -> answers.computeIfAbsent(where.orElseThrow(), _ -> new ArrayList<>()).add(a));
+        if (!forWriter.isEmpty()) {
+            voteWriters.execute(() -> {
+                var responses = new HashMap<InetSocketAddress, List<VoteMessage>>();
+                for (var message : forWriter) {
+                    // Respond only to the group's owners, at the address in the assignment and not the datagram's source address.
+                    var peerAddress = assignment(message.groupUid()).map(a -> a.peers().get(packet.sender()));
+                    peerAddress.flatMap(_ -> respond(packet.sender(), message)).ifPresent(
+                            r -> responses.computeIfAbsent(peerAddress.orElseThrow(), _ -> new ArrayList<>()).add(r));
                 }
-                // With the mark of the very letter the other knows that the answer is new, also the first time.
-                answers.forEach((to, notes) -> send(to, notes, letter.nonce()));
+                // Echo the nonce of this very packet, so that the peer accepts the response as fresh even on first contact.
+                responses.forEach((peer, messages) -> send(peer, messages, packet.nonce()));
             });
         }
     }
 
-    /** @param met whether it could not know before that what it was asked is new */
-    private void answered(Member by, VoteMessage.Response answer, boolean met) {
-        var enough = votes(answer.group()).answered(by, answer);
-        if (enough || met) {
-            ask(assignment(answer.group()).stream().toList(), m -> enough || m.equals(by));
+    /**
+     * Requests votes without waiting for the next round if the pre-vote has just succeeded, or if the voter must be asked again.
+     *
+     * @param learnedNonce whether the voter's nonce was unknown until now, so that it treated the request as a pre-vote
+     */
+    private void onResponse(Member voter, VoteMessage.Response response, boolean learnedNonce) {
+        var preVoteSucceeded = voter(response.groupUid()).recordResponse(voter, response);
+        if (preVoteSucceeded || learnedNonce) {
+            sendToPeers(assignment(response.groupUid()).stream().toList(), peer -> preVoteSucceeded || peer.equals(voter));
         }
     }
 
-    /** Returns what is to be answered. */
-    private Optional<VoteMessage.Response> read(Member from, VoteMessage note) {
-        var own = votes(note.group());
+    /** Handles a request or a release, and returns the response to send, if any. */
+    private Optional<VoteMessage.Response> respond(Member sender, VoteMessage message) {
+        var voter = voter(message.groupUid());
         try {
-            return switch (note) {
-                case VoteMessage.Request asks ->
-                    own.answer(from, asks, assignment(note.group()).map(Assignment::settledEpochs).orElse(Map.of()));
-                case VoteMessage.Release over -> {
-                    own.over(from, over);
+            return switch (message) {
+                case VoteMessage.Request request -> voter.respond(sender, request,
+                        assignment(message.groupUid()).map(Assignment::settledEpochs).orElse(Map.of()));
+                case VoteMessage.Release release -> {
+                    voter.onRelease(sender, release);
                     yield Optional.empty();
                 }
                 case VoteMessage.Response _ -> Optional.empty();
             };
         } catch (IOException e) {
-            LOG.error("no vote for {}, as it can't be written down: {}", from.node(), e.toString());
+            LOG.error("Cannot persist the vote for node {} in group {}; the request gets no response: {}", sender.node(),
+                    groupName(message.groupUid()), e.toString());
             return Optional.empty();
         }
     }
 
-    /** @param repeats the last mark of the other */
-    private void send(InetSocketAddress to, List<VoteMessage> notes, long repeats) {
-        for (var datagram : format.encode(new VotePacket(self(), mark(), repeats, notes))) {
+    /** @param echo the last nonce received from the peer */
+    private void send(InetSocketAddress peer, List<VoteMessage> messages, long echo) {
+        for (var datagram : codec.encode(new VotePacket(self(), currentNonce(), echo, messages))) {
             try {
-                channel.send(datagram, to);
+                channel.send(datagram, peer);
             } catch (IOException | RuntimeException e) {
-                LOG.debug("nothing reaches {}: {}", to, e.toString());
+                LOG.debug("Cannot send a vote packet to {}; the next round sends a new one: {}", peer, e.toString());
             }
         }
     }
 
-    /** On return, address and folder are free for who comes next. */
+    /** On return, a successor can use the UDP address and the state directory. */
     @Override
     public void close() throws IOException {
         channel.close();
-        writers.shutdown();
-        leavers.shutdown();
-        home.close();
+        voteWriters.shutdown();
+        releaseWriter.shutdown();
+        store.close();
         try {
             listener.join();
         } catch (InterruptedException _) {

@@ -3,20 +3,35 @@ package io.quorate.agent.csi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.UnknownFieldSet;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
+import io.quorate.agent.csi.proto.Csi.GetPluginInfoRequest;
+import io.quorate.agent.csi.proto.Csi.GetPluginInfoResponse;
+import io.quorate.agent.csi.proto.Csi.NodeGetInfoRequest;
+import io.quorate.agent.csi.proto.Csi.NodeGetInfoResponse;
+import io.quorate.agent.csi.proto.Csi.NodePublishVolumeRequest;
+import io.quorate.agent.csi.proto.Csi.NodePublishVolumeResponse;
+import io.quorate.agent.csi.proto.Csi.NodeUnpublishVolumeRequest;
+import io.quorate.agent.csi.proto.Csi.NodeUnpublishVolumeResponse;
+import io.quorate.agent.csi.proto.PluginRegistration.InfoRequest;
+import io.quorate.agent.csi.proto.PluginRegistration.PluginInfo;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.UnixDomainSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -25,142 +40,192 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Asked as a kubelet asks. */
+/** The test plays the kubelet, over the plugin's Unix sockets. */
 class CsiNodeServerTest {
 
-    private static final String POD = "8a7d";
+    private static final String POD_UID = "8a7d";
+    private static final String POD_UID_KEY = "csi.storage.k8s.io/pod.uid";
 
     @TempDir
     Path kubelet;
 
-    private final NioEventLoopGroup network = new NioEventLoopGroup(1);
+    private final NioEventLoopGroup eventLoop = new NioEventLoopGroup(1);
     private final List<ManagedChannel> channels = new ArrayList<>();
-    private final List<String> ended = new ArrayList<>();
+    private final List<String> terminated = new ArrayList<>();
     private OptionalLong epoch = OptionalLong.of(7);
-    private Optional<String> trouble = Optional.empty();
-    private CsiNodeServer plugin;
+    private Optional<String> problem = Optional.empty();
+    private CsiNodeServer server;
+
+    private final class FakeGate implements StartGate {
+        @Override
+        public OptionalLong awaitAdmission(String podUid) { return podUid.equals(POD_UID) ? epoch : OptionalLong.empty(); }
+
+        @Override
+        public Optional<String> problem() { return problem; }
+
+        @Override
+        public void podTerminated(String podUid) { terminated.add(podUid); }
+    }
 
     @BeforeEach
-    void start() throws IOException {
-        plugin = new CsiNodeServer("w1", kubelet, new StartGate() {
-            @Override
-            public OptionalLong awaitAdmission(String pod) { return pod.equals(POD) ? epoch : OptionalLong.empty(); }
-
-            @Override
-            public Optional<String> problem() { return trouble; }
-
-            @Override
-            public void podTerminated(String pod) { ended.add(pod); }
-        });
-    }
+    void start() throws IOException { server = new CsiNodeServer("w1", kubelet, new FakeGate()); }
 
     @AfterEach
-    void end() {
+    void stop() {
         channels.forEach(ManagedChannel::shutdownNow);
-        plugin.close();
-        network.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+        server.close();
+        eventLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
     }
 
-    private Message ask(Path socket, String method, Message request) {
+    private <Q, R> R call(Path socket, MethodDescriptor<Q, R> method, Q request) {
         var channel = NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
-                .channelType(NioDomainSocketChannel.class).eventLoopGroup(network).usePlaintext().build();
+                .channelType(NioDomainSocketChannel.class).eventLoopGroup(eventLoop).usePlaintext().build();
         channels.add(channel);
-        return ClientCalls.blockingUnaryCall(channel, CsiNodeServer.descriptor(method), CallOptions.DEFAULT, request);
+        return ClientCalls.blockingUnaryCall(channel, method, CallOptions.DEFAULT, request);
     }
 
-    private Message ask(String method, Message request) {
-        return ask(kubelet.resolve("plugins/quorate.io/csi.sock"), method, request);
-    }
+    private Path csiSocket() { return kubelet.resolve("plugins/quorate.io/csi.sock"); }
+
+    private Path registrationSocket() { return kubelet.resolve("plugins_registry/quorate.io-reg.sock"); }
 
     private Path volume() {
-        return kubelet.resolve("pods/" + POD + "/volumes/kubernetes.io~csi/quorate/mount");
+        return kubelet.resolve("pods/" + POD_UID + "/volumes/kubernetes.io~csi/quorate/mount");
     }
 
-    private Message publication(Path target) {
-        var entry = Message.EMPTY.with(1, "csi.storage.k8s.io/pod.uid").with(2, POD);
-        return new Message(Message.EMPTY.with(1, "csi-1").with(4, target.toString()).fields().toBuilder()
-                .mergeField(8, UnknownFieldSet.Field.newBuilder().addLengthDelimited(entry.fields().toByteString())
-                        .build())
-                .build());
+    private void publish(Path target, Map<String, String> context) {
+        call(csiSocket(), UnaryService.descriptor("csi.v1.Node/NodePublishVolume", NodePublishVolumeRequest.parser(),
+                NodePublishVolumeResponse.parser()),
+                NodePublishVolumeRequest.newBuilder().setTargetPath(target.toString()).putAllVolumeContext(context).build());
+    }
+
+    private void publish(Path target) { publish(target, Map.of(POD_UID_KEY, POD_UID)); }
+
+    private void unpublish(Path target) {
+        call(csiSocket(), UnaryService.descriptor("csi.v1.Node/NodeUnpublishVolume", NodeUnpublishVolumeRequest.parser(),
+                NodeUnpublishVolumeResponse.parser()),
+                NodeUnpublishVolumeRequest.newBuilder().setTargetPath(target.toString()).build());
+    }
+
+    private String nodeId() {
+        return call(csiSocket(), UnaryService.descriptor("csi.v1.Node/NodeGetInfo", NodeGetInfoRequest.parser(),
+                NodeGetInfoResponse.parser()), NodeGetInfoRequest.getDefaultInstance()).getNodeId();
     }
 
     @Test
-    void a_kubelet_finds_the_plugin() {
-        var found = ask(kubelet.resolve("plugins_registry/quorate.io-reg.sock"),
-                "pluginregistration.Registration/GetInfo", Message.EMPTY);
+    void the_kubelet_discovers_the_plugin_through_the_registration_socket() {
+        var info = call(registrationSocket(), UnaryService.descriptor("pluginregistration.Registration/GetInfo",
+                InfoRequest.parser(), PluginInfo.parser()), InfoRequest.getDefaultInstance());
 
-        assertThat(found).returns("CSIPlugin", m -> m.text(1)).returns("quorate.io", m -> m.text(2))
-                .returns("1.0.0", m -> m.text(4));
-        assertThat(ask(Path.of(found.text(3)), "csi.v1.Identity/GetPluginInfo", Message.EMPTY).text(1))
-                .isEqualTo("quorate.io");
-        assertThat(ask("csi.v1.Node/NodeGetInfo", Message.EMPTY).text(1)).isEqualTo("w1");
+        assertThat(info).returns("CSIPlugin", PluginInfo::getType).returns("quorate.io", PluginInfo::getName)
+                .returns(List.of("1.0.0"), PluginInfo::getSupportedVersionsList);
+        assertThat(call(Path.of(info.getEndpoint()), UnaryService.descriptor("csi.v1.Identity/GetPluginInfo",
+                GetPluginInfoRequest.parser(), GetPluginInfoResponse.parser()), GetPluginInfoRequest.getDefaultInstance())
+                .getName()).isEqualTo("quorate.io");
+        assertThat(nodeId()).isEqualTo("w1");
     }
 
     @Test
-    void a_pod_that_may_start_has_its_volume_with_the_epoch() {
-        ask("csi.v1.Node/NodePublishVolume", publication(volume()));
+    void an_admitted_pod_gets_a_volume_with_its_epoch() {
+        publish(volume());
 
         assertThat(volume().resolve("epoch")).hasContent("7\n");
     }
 
     @Test
-    void a_pod_that_may_not_start_has_none() {
+    void a_pod_that_is_not_admitted_gets_no_volume() {
         epoch = OptionalLong.empty();
 
-        assertThatThrownBy(() -> ask("csi.v1.Node/NodePublishVolume", publication(volume())))
-                .isInstanceOfSatisfying(StatusRuntimeException.class, e -> assertThat(e.getStatus())
-                        .returns(Status.Code.UNAVAILABLE, Status::getCode)
-                        .returns("its group may not run on this node yet", Status::getDescription));
-        trouble = Optional.of("pods have no control groups there");
-        assertThatThrownBy(() -> ask("csi.v1.Node/NodePublishVolume", publication(volume())))
-                .hasMessageContaining("pods have no control groups there");
+        assertThatThrownBy(() -> publish(volume())).isInstanceOfSatisfying(StatusRuntimeException.class,
+                e -> assertThat(e.getStatus()).returns(Status.Code.UNAVAILABLE, Status::getCode).returns(
+                        "The Quorate agent cannot admit the pod yet: its group is not permitted to run on this node",
+                        Status::getDescription));
+        problem = Optional.of("/run/quorate is full");
+        assertThatThrownBy(() -> publish(volume())).hasMessageContaining("/run/quorate is full");
         assertThat(volume()).doesNotExist();
     }
 
     @Test
-    void the_volume_of_a_pod_that_has_ended_goes_and_may_be_asked_to_go_twice() {
-        ask("csi.v1.Node/NodePublishVolume", publication(volume()));
-        var gone = Message.EMPTY.with(1, "csi-1").with(2, volume().toString());
+    void unpublishing_deletes_the_volume_and_is_idempotent() {
+        publish(volume());
 
-        ask("csi.v1.Node/NodeUnpublishVolume", gone);
-        ask("csi.v1.Node/NodeUnpublishVolume", gone);
+        unpublish(volume());
+        unpublish(volume());
 
         assertThat(volume()).doesNotExist();
-        assertThat(ended).containsOnly(POD);
+        assertThat(terminated).containsOnly(POD_UID);
     }
 
     @Test
-    void nothing_is_written_beside_the_pods_of_the_kubelet() {
-        var elsewhere = kubelet.resolve("pods/../elsewhere");
-
-        assertThatThrownBy(() -> ask("csi.v1.Node/NodePublishVolume", publication(elsewhere)))
-                .hasMessageContaining("is not below " + kubelet + "/pods: set agent.kubeletFolder");
+    void a_target_path_outside_the_pod_directory_is_rejected() {
+        assertThatThrownBy(() -> publish(kubelet.resolve("pods/../elsewhere")))
+                .hasMessageContaining("is outside " + kubelet + "/pods; set agent.kubeletFolder");
         assertThat(kubelet.resolve("elsewhere")).doesNotExist();
     }
 
     @Test
-    void a_driver_that_tells_no_pods_says_what_is_wrong() {
-        assertThatThrownBy(() -> ask("csi.v1.Node/NodePublishVolume", Message.EMPTY.with(4, volume().toString())))
-                .hasMessageContaining("CSIDriver quorate.io lacks podInfoOnMount: true; install the chart again");
+    void a_request_without_the_pod_uid_names_the_missing_driver_setting() {
+        assertThatThrownBy(() -> publish(volume(), Map.of()))
+                .hasMessageContaining("CSIDriver quorate.io does not set podInfoOnMount: true; reinstall the chart");
     }
 
     @Test
-    void who_starts_later_takes_over_the_sockets() throws IOException {
-        try (var next = new CsiNodeServer("w2", kubelet, new StartGate() {
-            @Override
-            public OptionalLong awaitAdmission(String pod) { return OptionalLong.empty(); }
+    void a_successor_takes_over_the_sockets() throws IOException {
+        try (var _ = new CsiNodeServer("w2", kubelet, new FakeGate())) {
+            assertThat(nodeId()).isEqualTo("w2");
 
-            @Override
-            public Optional<String> problem() { return trouble; }
-
-            @Override
-            public void podTerminated(String pod) { ended.add(pod); }
-        })) {
-            assertThat(next).isNotNull();
-            assertThat(ask("csi.v1.Node/NodeGetInfo", Message.EMPTY).text(1)).isEqualTo("w2");
-
-            plugin.close();
-            assertThat(ask("csi.v1.Node/NodeGetInfo", Message.EMPTY).text(1)).isEqualTo("w2");
+            server.close();
+            assertThat(nodeId()).isEqualTo("w2");
         }
+    }
+
+    /** Uses no generated code, so a wrong field number in a .proto file fails here. The numbers are those of the upstream APIs. */
+    @Test
+    void the_bytes_on_the_wire_match_the_csi_and_registration_apis() {
+        assertThat(rawCall(registrationSocket(), "pluginregistration.Registration/GetInfo", "")).isEqualTo(
+                field(1, "CSIPlugin") + field(2, "quorate.io") + field(3, csiSocket().toString()) + field(4, "1.0.0"));
+        // Field 1 as a varint with the value 1: plugin_registered.
+        assertThat(rawCall(registrationSocket(), "pluginregistration.Registration/NotifyRegistrationStatus", "\010\001"))
+                .isEmpty();
+        assertThat(rawCall(csiSocket(), "csi.v1.Identity/GetPluginInfo", "")).isEqualTo(field(1, "quorate.io") + field(2, "1"));
+        assertThat(rawCall(csiSocket(), "csi.v1.Node/NodeGetInfo", "")).isEqualTo(field(1, "w1"));
+        assertThat(List.of("Identity/GetPluginCapabilities", "Identity/Probe", "Node/NodeGetCapabilities"))
+                .allSatisfy(method -> assertThat(rawCall(csiSocket(), "csi.v1." + method, "")).isEmpty());
+
+        // The kubelet also sends fields that the trimmed .proto omits, such as volume_id (1) and volume_capability (5).
+        assertThat(rawCall(csiSocket(), "csi.v1.Node/NodePublishVolume", field(1, "csi-1") + field(4, volume().toString())
+                + field(5, field(2, "")) + field(8, field(1, POD_UID_KEY) + field(2, POD_UID)))).isEmpty();
+        assertThat(volume().resolve("epoch")).hasContent("7\n");
+        assertThat(rawCall(csiSocket(), "csi.v1.Node/NodeUnpublishVolume", field(1, "csi-1") + field(2, volume().toString())))
+                .isEmpty();
+        assertThat(volume()).doesNotExist();
+    }
+
+    /** Encodes a length-delimited protobuf field of less than 16 KiB, with one character per byte. */
+    private static String field(int number, String content) {
+        var length = content.length();
+        var varint = length < 128
+                ? Character.toString(length)
+                : Character.toString(length % 128 + 128) + Character.toString(length / 128);
+        return Character.toString(number * 8 + 2) + varint + content;
+    }
+
+    private String rawCall(Path socket, String method, String request) {
+        var raw = new MethodDescriptor.Marshaller<String>() {
+            @Override
+            public InputStream stream(String bytes) {
+                return new ByteArrayInputStream(bytes.getBytes(StandardCharsets.ISO_8859_1));
+            }
+
+            @Override
+            public String parse(InputStream stream) {
+                try {
+                    return new String(stream.readAllBytes(), StandardCharsets.ISO_8859_1);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+        };
+        return call(socket, MethodDescriptor.newBuilder(raw, raw).setType(MethodDescriptor.MethodType.UNARY)
+                .setFullMethodName(method).build(), request);
     }
 }

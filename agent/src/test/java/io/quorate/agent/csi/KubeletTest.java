@@ -17,7 +17,7 @@ class KubeletTest {
     Path dir;
 
     @Test
-    void it_is_there_while_somebody_listens_on_one_of_its_sockets() throws IOException {
+    void the_kubelet_is_running_while_one_of_its_sockets_accepts_connections() throws IOException {
         var kubelet = new Kubelet(dir);
         assertThat(kubelet.isRunning()).isFalse();
 
@@ -27,7 +27,7 @@ class KubeletTest {
             assertThat(kubelet.isRunning()).isTrue();
         }
 
-        assertThat(socket).as("who was killed leaves it behind").exists();
+        assertThat(socket).as("a killed kubelet leaves its socket file behind").exists();
         assertThat(kubelet.isRunning()).isFalse();
     }
 }

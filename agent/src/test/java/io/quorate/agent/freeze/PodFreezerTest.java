@@ -6,6 +6,7 @@ import io.quorate.agent.Guard;
 import io.quorate.agent.host.BootClock;
 import io.quorate.wire.Permit;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,173 +14,205 @@ import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Control groups of each version that this kernel has; as root. */
+/** Runs against a {@link FakePod}. {@link PodFreezerKernelTest} repeats these tests with real cgroups. */
 class PodFreezerTest {
 
-    private static final String MOUNTS = "io.quorate.agent.freeze.WritingPod#mounts";
     private static final String BOOT = "boot-1";
 
     @TempDir
     Path dir;
 
     private Duration now = Duration.ofMinutes(1);
-    private final List<String> said = new ArrayList<>();
-    private WritingPod pod;
+    private final List<String> messages = new ArrayList<>();
+    private boolean clockFails;
+    private TestPod pod;
     private PermitStore permits;
-    private PodFreezer brake;
+    private PodFreezer freezer;
 
-    private void begin(Path mount) throws IOException {
-        pod = new WritingPod(mount, dir);
+    @BeforeEach
+    void createFreezer() throws IOException {
+        pod = createPod(dir);
         permits = new PermitStore(dir.resolve("permits"), System.out::println);
-        brake = new PodFreezer(permits, pod.root, BOOT, () -> now, said::add);
+        freezer = new PodFreezer(permits, pod.cgroupRoot(), BOOT, this::uptime, messages::add, messages::add);
     }
+
+    TestPod createPod(Path scratch) throws IOException { return new FakePod(scratch); }
 
     @AfterEach
-    void end() throws IOException { pod.close(); }
+    void removePod() throws IOException { pod.close(); }
 
-    private void permit(boolean over) throws IOException {
-        permits.put(pod.uid, new Permit("3f0c", 7, BOOT, now.plusSeconds(8), over));
+    private Duration uptime() {
+        if (clockFails) {
+            throw new UncheckedIOException(new IOException("read failed"));
+        }
+        return now;
     }
 
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource(MOUNTS)
-    void what_may_run_is_left_alone(Path mount) throws IOException {
-        begin(mount);
-        permit(false);
+    private void grantPermit(boolean revoked) throws IOException {
+        permits.put(pod.uid(), new Permit("3f0c", 7, BOOT, now.plusSeconds(8), revoked));
+    }
 
-        brake.freezeExpired();
+    @Test
+    void a_pod_with_a_valid_permit_keeps_running() throws IOException {
+        grantPermit(false);
+
+        freezer.freezeExpired();
 
         pod.assertWriting();
     }
 
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource(MOUNTS)
-    void what_has_lost_its_permit_is_halted_and_goes_on_when_it_has_one_again(Path mount) throws Exception {
-        begin(mount);
-        permit(false);
+    @Test
+    void an_expired_permit_freezes_the_cgroup_and_a_renewal_thaws_it() throws Exception {
+        grantPermit(false);
         now = now.plusSeconds(8);
 
-        brake.freezeExpired();
+        freezer.freezeExpired();
         pod.assertFrozen();
-        brake.reconcile(permits.readAll());
+        freezer.reconcile(permits.readAll());
         pod.assertNotWriting();
 
-        permit(false);
-        brake.reconcile(permits.readAll());
+        grantPermit(false);
+        freezer.reconcile(permits.readAll());
         pod.assertWriting();
         assertThat(pod.isAlive()).isTrue();
-        assertThat(said).containsExactly("pod " + pod.uid + " is halted: its group has no votes to run here",
-                "pod " + pod.uid + " goes on");
+        assertThat(messages).containsExactly("Froze the cgroup of pod " + pod.uid()
+                + " because it has no valid permit; it resumes if its group regains a majority of votes on this node",
+                "Thawed the cgroup of pod " + pod.uid() + " because its permit is valid again");
     }
 
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource(MOUNTS)
-    void what_somebody_else_thaws_is_halted_again(Path mount) throws Exception {
-        begin(mount);
-        permits.put(pod.uid, new Permit("3f0c", 7, "an earlier boot", Duration.ofDays(1), false));
-        brake.freezeExpired();
+    @Test
+    void a_permit_from_an_earlier_boot_freezes_the_cgroup_even_after_an_external_thaw() throws Exception {
+        permits.put(pod.uid(), new Permit("3f0c", 7, "an earlier boot", Duration.ofDays(1), false));
+        freezer.freezeExpired();
         pod.assertFrozen();
 
-        pod.group().thaw();
+        pod.cgroup().thaw();
         pod.assertWriting();
-        brake.freezeExpired();
+        freezer.freezeExpired();
 
         pod.assertFrozen();
     }
 
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource(MOUNTS)
-    void what_never_may_run_again_is_ended(Path mount) throws IOException {
-        begin(mount);
-        permit(true);
+    @Test
+    void a_revoked_permit_kills_the_pod() throws IOException {
+        grantPermit(true);
 
-        Awaitility.await("it has ended").until(() -> {
-            brake.freezeExpired();
+        Awaitility.await("the pod is killed").until(() -> {
+            freezer.freezeExpired();
             return !pod.isAlive();
         });
     }
 
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource(MOUNTS)
-    void a_permit_that_is_taken_back_is_noticed_within_a_second(Path mount) throws Exception {
-        begin(mount);
-        permit(false);
-        brake.freezeExpired();
-        permits.put(pod.uid, new Permit("3f0c", 7, BOOT, Duration.ZERO, false));
+    @Test
+    void a_shortened_permit_is_noticed_within_a_second() throws Exception {
+        grantPermit(false);
+        freezer.freezeExpired();
+        permits.put(pod.uid(), new Permit("3f0c", 7, BOOT, Duration.ZERO, false));
 
         now = now.plusSeconds(1);
-        brake.freezeExpired();
+        freezer.freezeExpired();
 
         pod.assertFrozen();
     }
 
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource(MOUNTS)
-    void whose_permit_is_broken_is_halted(Path mount) throws Exception {
-        begin(mount);
-        Files.writeString(dir.resolve("permits").resolve(pod.uid), "3f0c 7 boot-1 99999999");
+    @Test
+    void a_malformed_permit_freezes_the_cgroup() throws Exception {
+        Files.writeString(dir.resolve("permits").resolve(pod.uid()), "3f0c 7 boot-1 99999999");
 
-        brake.freezeExpired();
+        freezer.freezeExpired();
 
         pod.assertFrozen();
     }
 
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource(MOUNTS)
-    void a_pod_that_is_gone_keeps_nobody_else_running(Path mount) throws Exception {
-        begin(mount);
+    @Test
+    void a_pod_without_a_cgroup_does_not_affect_other_pods() throws Exception {
         permits.put("0-gone", new Permit("3f0c", 7, BOOT, Duration.ZERO, false));
-        permits.put(pod.uid, new Permit("3f0c", 7, BOOT, Duration.ZERO, false));
+        permits.put(pod.uid(), new Permit("3f0c", 7, BOOT, Duration.ZERO, false));
 
-        brake.freezeExpired();
+        freezer.freezeExpired();
 
         pod.assertFrozen();
     }
 
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource(MOUNTS)
-    void what_else_is_in_the_folder_keeps_nobody_running(Path mount) throws Exception {
-        begin(mount);
-        permits.put(pod.uid, new Permit("3f0c", 7, BOOT, Duration.ZERO, false));
+    @Test
+    void an_unreadable_directory_entry_does_not_affect_other_pods() throws Exception {
+        permits.put(pod.uid(), new Permit("3f0c", 7, BOOT, Duration.ZERO, false));
         Files.createDirectory(dir.resolve("permits").resolve("lost+found"));
 
-        brake.freezeExpired();
+        freezer.freezeExpired();
 
         pod.assertFrozen();
     }
 
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource(MOUNTS)
-    void when_the_permits_are_lost_the_last_ones_count(Path mount) throws Exception {
-        begin(mount);
-        permit(false);
-        brake.freezeExpired();
+    @Test
+    void the_last_permits_apply_when_the_directory_is_lost() throws Exception {
+        grantPermit(false);
+        freezer.freezeExpired();
         Files.move(dir.resolve("permits"), dir.resolve("gone"));
 
-        brake.freezeExpired();
+        freezer.freezeExpired();
         pod.assertWriting();
         now = now.plusSeconds(8);
-        brake.freezeExpired();
+        freezer.freezeExpired();
 
         pod.assertFrozen();
     }
 
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource(MOUNTS)
-    void guard_halts_it_though_there_is_no_agent(Path mount) throws Exception {
-        begin(mount);
-        permits.put(pod.uid, new Permit("3f0c", 7, BootClock.bootId(), BootClock.uptime(), false));
+    @Test
+    void the_guard_process_freezes_the_cgroup_without_an_agent() throws Exception {
+        permits.put(pod.uid(), new Permit("3f0c", 7, BootClock.bootId(), BootClock.uptime(), false));
+        var log = dir.resolve("guard.log");
         var guard = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
                 System.getProperty("java.class.path"), Guard.class.getName(), dir.resolve("permits").toString(),
-                pod.root.toString()).inheritIO().start();
+                pod.cgroupRoot().toString()).redirectError(log.toFile()).start();
         try {
+            Awaitility.await("the guard logs the freeze").atMost(Duration.ofMinutes(1))
+                    .until(() -> Files.readString(log).contains("WARN Froze the cgroup of pod " + pod.uid()));
             pod.assertFrozen();
         } finally {
             guard.destroyForcibly().waitFor();
         }
+    }
+
+    @Test
+    void an_unreadable_clock_freezes_the_cgroup() throws Exception {
+        grantPermit(false);
+        freezer.freezeExpired();
+
+        clockFails = true;
+        freezer.freezeExpired();
+
+        pod.assertFrozen();
+        assertThat(messages).anySatisfy(message -> assertThat(message)
+                .startsWith("Cannot read /proc/uptime; treating the permit of pod " + pod.uid() + " as expired"));
+    }
+
+    @Test
+    void a_cached_permit_that_expires_between_two_refreshes_freezes_the_cgroup_at_once() throws Exception {
+        permits.put(pod.uid(), new Permit("3f0c", 7, BOOT, now.plusMillis(100), false));
+        freezer.freezeExpired();
+
+        now = now.plusMillis(100);
+        freezer.freezeExpired();
+
+        pod.assertFrozen();
+    }
+
+    @Test
+    void the_agent_freezes_the_cgroup_without_the_guard_and_does_not_thaw_it_without_a_permit() throws Exception {
+        grantPermit(false);
+        now = now.plusSeconds(8);
+
+        freezer.reconcile(permits.readAll());
+        pod.assertFrozen();
+        freezer.reconcile(permits.readAll());
+
+        pod.assertFrozen();
+        assertThat(pod.isAlive()).isTrue();
+        assertThat(messages).singleElement().asString().startsWith("Froze the cgroup");
     }
 }

@@ -11,16 +11,16 @@ import org.junit.jupiter.api.Test;
 
 class BootClockTest {
 
-    private static Duration told() throws IOException {
+    private static Duration kernelUptime() throws IOException {
         return Duration.parse("PT" + Files.readString(Path.of("/proc/uptime")).split(" ", 2)[0] + "S");
     }
 
     @Test
-    void its_clock_goes_on_as_the_kernel_tells() throws IOException {
-        var began = BootClock.uptime();
-        Awaitility.await().until(() -> BootClock.uptime().compareTo(began) > 0);
+    void the_uptime_advances_and_matches_the_kernel() throws IOException {
+        var start = BootClock.uptime();
+        Awaitility.await().until(() -> BootClock.uptime().compareTo(start) > 0);
 
-        var before = told();
-        assertThat(BootClock.uptime()).isBetween(before, told());
+        var before = kernelUptime();
+        assertThat(BootClock.uptime()).isBetween(before, kernelUptime());
     }
 }

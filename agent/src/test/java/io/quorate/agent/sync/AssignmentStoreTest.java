@@ -27,68 +27,68 @@ class AssignmentStoreTest {
     private static final Member W1 = new Member("w1", 1);
     private static final Member W2 = new Member("w2", 2);
     private static final Member W3 = new Member("w3", 3);
-    private static final Assignment RUNS = new Assignment("3f0c", "shop/orders-db", "secret",
+    private static final Assignment ACTIVE = new Assignment("3f0c", "shop/orders-db", "secret",
             Map.of(W1, at("10.0.0.1"), W2, at("10.0.0.2"), W3, at("fd00::3")), 7,
             Optional.of(new VotingConfig(7, List.of(W1, W2, W3), LeaseTiming.of(Duration.ofSeconds(8)))), false, 0,
             Map.of(),
             Set.of("a", "b"));
-    private static final Assignment VOTES = new Assignment("4a11", "shop/cart-db", "other", Map.of(W1, at("10.0.0.1")),
+    private static final Assignment STANDBY = new Assignment("4a11", "shop/cart-db", "other", Map.of(W1, at("10.0.0.1")),
             3,
             Optional.empty(), false, 2, Map.of(), Set.of());
 
     @TempDir
     Path dir;
 
-    private AssignmentStore duties;
+    private AssignmentStore store;
 
     private static InetSocketAddress at(String address) {
         return new InetSocketAddress(InetAddress.ofLiteral(address), 7412);
     }
 
     @BeforeEach
-    void two_groups() throws IOException {
-        duties = new AssignmentStore(dir.resolve("duties"));
-        duties.put(RUNS);
-        duties.put(VOTES);
+    void storeTwoAssignments() throws IOException {
+        store = new AssignmentStore(dir.resolve("duties"));
+        store.put(ACTIVE);
+        store.put(STANDBY);
     }
 
     @Test
-    void what_was_told_is_told_once_and_again_after_a_start() throws IOException {
-        assertThat(duties.pollChanges().updated()).containsExactlyInAnyOrder(RUNS, VOTES);
-        assertThat(duties.pollChanges()).isEqualTo(new AssignmentStore.Changes(List.of(), Set.of()));
+    void an_assignment_is_delivered_once_and_again_after_a_restart() throws IOException {
+        assertThat(store.pollChanges().updated()).containsExactlyInAnyOrder(ACTIVE, STANDBY);
+        assertThat(store.pollChanges()).isEqualTo(new AssignmentStore.Changes(List.of(), Set.of()));
 
-        assertThat(new AssignmentStore(dir.resolve("duties")).pollChanges().updated()).containsExactlyInAnyOrder(RUNS, VOTES);
+        assertThat(new AssignmentStore(dir.resolve("duties")).pollChanges().updated()).containsExactlyInAnyOrder(ACTIVE, STANDBY);
     }
 
     @Test
-    void the_disk_is_read_only_once_something_was_written() throws IOException {
-        duties.pollChanges();
-        Files.delete(dir.resolve("duties").resolve(VOTES.groupUid()));
-        assertThat(duties.pollChanges().removed()).isEmpty();
+    void the_directory_is_read_only_after_a_write() throws IOException {
+        store.pollChanges();
+        Files.delete(dir.resolve("duties").resolve(STANDBY.groupUid()));
+        assertThat(store.pollChanges().removed()).isEmpty();
 
-        var next = new Assignment(VOTES.groupUid(), VOTES.name(), VOTES.key(), VOTES.peers(), 4, Optional.empty(), false,
+        var next = new Assignment(STANDBY.groupUid(), STANDBY.name(), STANDBY.key(), STANDBY.peers(), 4, Optional.empty(), false,
                 2,
                 Map.of(), Set.of());
-        duties.put(next);
+        store.put(next);
 
-        assertThat(duties.pollChanges().updated()).containsExactly(next);
+        assertThat(store.pollChanges().updated()).containsExactly(next);
     }
 
     @Test
-    void a_group_that_is_gone_is_told_of_once() throws IOException {
-        duties.pollChanges();
-        duties.remove(RUNS.groupUid());
+    void a_removal_is_delivered_once() throws IOException {
+        store.pollChanges();
+        store.remove(ACTIVE.groupUid());
 
-        assertThat(duties.pollChanges()).isEqualTo(new AssignmentStore.Changes(List.of(), Set.of(RUNS.groupUid())));
-        assertThat(duties.pollChanges().removed()).isEmpty();
+        assertThat(store.pollChanges()).isEqualTo(new AssignmentStore.Changes(List.of(), Set.of(ACTIVE.groupUid())));
+        assertThat(store.pollChanges().removed()).isEmpty();
     }
 
     @Test
-    void what_could_not_be_written_down_is_news_again() throws IOException {
-        duties.pollChanges();
-        duties.redeliver(VOTES.groupUid());
+    void an_assignment_can_be_redelivered() throws IOException {
+        store.pollChanges();
+        store.redeliver(STANDBY.groupUid());
 
-        assertThat(duties.pollChanges().updated()).containsExactly(VOTES);
+        assertThat(store.pollChanges().updated()).containsExactly(STANDBY);
     }
 
     @ParameterizedTest
@@ -100,9 +100,9 @@ class AssignmentStoreTest {
                     + "\"owners\":[{\"node\":\"w1\",\"number\":1,\"port\":1}]}",
             "{\"schema\":1,\"group\":\"3f0c\",\"name\":\"a/b\",\"key\":\"k\",\"epoch\":1,\"pods\":[],\"owners\":[],"
                     + "\"licence\":{\"epoch\":1}}"})
-    void what_is_broken_spoils_no_other_group(String broken) throws IOException {
-        Files.writeString(dir.resolve("duties").resolve(RUNS.groupUid()), broken);
+    void a_corrupt_file_does_not_affect_other_groups(String corrupt) throws IOException {
+        Files.writeString(dir.resolve("duties").resolve(ACTIVE.groupUid()), corrupt);
 
-        assertThat(duties.pollChanges()).isEqualTo(new AssignmentStore.Changes(List.of(VOTES), Set.of()));
+        assertThat(store.pollChanges()).isEqualTo(new AssignmentStore.Changes(List.of(STANDBY), Set.of()));
     }
 }

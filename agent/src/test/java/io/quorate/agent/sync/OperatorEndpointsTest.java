@@ -10,40 +10,40 @@ class OperatorEndpointsTest {
     private static final URI SERVICE = URI.create("https://quorate-agents.quorate-system.svc/agents");
     private static final URI LEADER = URI.create("https://10.1.2.3:8443/agents");
 
-    private final OperatorEndpoints operators = new OperatorEndpoints(SERVICE);
+    private final OperatorEndpoints endpoints = new OperatorEndpoints(SERVICE);
 
     @Test
-    void who_answered_is_asked_again_by_its_own_address_until_it_fails() {
-        assertThat(operators.next()).isEqualTo(SERVICE);
-        operators.onResponse("10.1.2.3:8443");
-        assertThat(operators.next()).isEqualTo(LEADER);
-        operators.onResponse("10.1.2.3:8443");
+    void the_responding_replica_is_used_directly_until_a_request_fails() {
+        assertThat(endpoints.next()).isEqualTo(SERVICE);
+        endpoints.onResponse("10.1.2.3:8443");
+        assertThat(endpoints.next()).isEqualTo(LEADER);
+        endpoints.onResponse("10.1.2.3:8443");
 
-        assertThat(operators.failOver()).as("the Service is left").isTrue();
-        assertThat(operators.next()).isEqualTo(SERVICE);
-        assertThat(operators.failOver()).isFalse();
+        assertThat(endpoints.failOver()).as("the Service has not been tried yet").isTrue();
+        assertThat(endpoints.next()).isEqualTo(SERVICE);
+        assertThat(endpoints.failOver()).isFalse();
 
-        operators.onResponse("10.1.2.3:8443");
-        assertThat(operators.next()).as("it was there before").isEqualTo(LEADER);
+        endpoints.onResponse("10.1.2.3:8443");
+        assertThat(endpoints.next()).as("the address has worked before").isEqualTo(LEADER);
     }
 
-    /** As while both are being upgraded. */
+    /** An older operator sends none, as during an upgrade. */
     @Test
-    void a_replica_that_does_not_tell_its_address_is_asked_by_the_service() {
-        operators.onResponse(null);
+    void the_service_is_used_if_the_replica_sends_no_address() {
+        endpoints.onResponse(null);
 
-        assertThat(operators.next()).isEqualTo(SERVICE);
+        assertThat(endpoints.next()).isEqualTo(SERVICE);
     }
 
     @Test
-    void a_replica_that_never_answered_by_its_address_is_asked_by_the_service() {
-        operators.onResponse("10.1.2.3:8443");
-        operators.failOver();
+    void the_service_is_used_if_the_pod_address_never_worked() {
+        endpoints.onResponse("10.1.2.3:8443");
+        endpoints.failOver();
 
-        operators.onResponse("10.1.2.3:8443");
+        endpoints.onResponse("10.1.2.3:8443");
 
-        assertThat(operators.next()).isEqualTo(SERVICE);
-        operators.onResponse("10.1.2.4:8443");
-        assertThat(operators.next()).isEqualTo(URI.create("https://10.1.2.4:8443/agents"));
+        assertThat(endpoints.next()).isEqualTo(SERVICE);
+        endpoints.onResponse("10.1.2.4:8443");
+        assertThat(endpoints.next()).isEqualTo(URI.create("https://10.1.2.4:8443/agents"));
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.core.voting.Member;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,63 +16,90 @@ class VotePacketCodecTest {
 
     private static final String DB = "3f0c9a52-6a1e-4c57-9a3e-0f4d2a6b8c11";
     private static final String MQ = "c1b5f3f0-0b3d-4d07-8f0d-7f6f1c0f9a22";
-    private static final Member FROM = new Member("w1", 11);
-    private static final VoteMessage.Request ASKS = new VoteMessage.Request(DB, -5, 7, Duration.ofSeconds(10), true);
+    private static final Member SENDER = new Member("w1", 11);
+    private static final VoteMessage.Request REQUEST = new VoteMessage.Request(DB, -5, 7, Duration.ofSeconds(10), true);
 
-    private static VotePacketCodec knowing(Map<String, String> keys) {
+    private static VotePacketCodec codecWithKeys(Map<String, String> keys) {
         return new VotePacketCodec(g -> Optional.ofNullable(keys.get(g)).map(String::getBytes));
     }
 
-    private final VotePacketCodec format = knowing(Map.of(DB, "secret", MQ, "other"));
+    private final VotePacketCodec codec = codecWithKeys(Map.of(DB, "secret", MQ, "other"));
 
-    private ByteBuffer written(VoteMessage... notes) {
-        return format.encode(new VotePacket(FROM, 3, 4, List.of(notes))).getFirst();
+    private ByteBuffer encode(VoteMessage... messages) {
+        return codec.encode(new VotePacket(SENDER, 3, 4, List.of(messages))).getFirst();
     }
 
     @Test
-    void all_notes_arrive_as_they_were_written() {
-        var letter = new VotePacket(FROM, 3, 4,
-                List.of(ASKS, new VoteMessage.Request(MQ, 6, 1, Duration.ofSeconds(5), false),
+    void all_message_types_survive_a_round_trip() {
+        var packet = new VotePacket(SENDER, 3, 4,
+                List.of(REQUEST, new VoteMessage.Request(MQ, 6, 1, Duration.ofSeconds(5), false),
                         new VoteMessage.Response(DB, -5, 8, true), new VoteMessage.Response(MQ, 6, 1, false),
                         new VoteMessage.Release(DB, 7)));
 
-        assertThat(format.encode(letter)).singleElement().satisfies(d -> assertThat(format.decode(d)).contains(letter));
+        assertThat(codec.encode(packet)).singleElement().satisfies(d -> assertThat(codec.decode(d)).contains(packet));
     }
 
     @Test
-    void many_notes_are_several_datagrams() {
-        var many = format.encode(new VotePacket(FROM, 3, 4, Collections.nCopies(60, ASKS)));
+    void many_messages_are_split_into_several_datagrams() {
+        var datagrams = codec.encode(new VotePacket(SENDER, 3, 4, Collections.nCopies(60, REQUEST)));
 
-        assertThat(many).hasSize(3).allSatisfy(d -> assertThat(d.remaining()).isLessThanOrEqualTo(1400));
-        assertThat(many.stream().mapToInt(d -> format.decode(d).orElseThrow().messages().size()).sum()).isEqualTo(60);
+        assertThat(datagrams).hasSize(3).allSatisfy(d -> assertThat(d.remaining()).isLessThanOrEqualTo(1400));
+        assertThat(datagrams.stream().mapToInt(d -> codec.decode(d).orElseThrow().messages().size()).sum()).isEqualTo(60);
     }
 
     @Test
-    void who_does_not_own_the_group_is_not_heard() {
-        var stranger = knowing(Map.of(DB, "guessed", MQ, "other"));
-        var letter = stranger.encode(new VotePacket(FROM, 3, 4, List.of(ASKS, new VoteMessage.Release(MQ, 7)))).getFirst();
+    void a_message_signed_with_the_wrong_key_is_dropped() {
+        var wrongKey = codecWithKeys(Map.of(DB, "guessed", MQ, "other"));
+        var packet = wrongKey.encode(new VotePacket(SENDER, 3, 4, List.of(REQUEST, new VoteMessage.Release(MQ, 7)))).getFirst();
 
-        assertThat(format.decode(letter).orElseThrow().messages()).containsExactly(new VoteMessage.Release(MQ, 7));
+        assertThat(codec.decode(packet).orElseThrow().messages()).containsExactly(new VoteMessage.Release(MQ, 7));
     }
 
     @Test
-    void nobody_speaks_for_another_node() {
-        var letter = written(ASKS);
-        letter.put(8, (byte) 12);
+    void a_changed_sender_invalidates_the_hmac() {
+        var packet = encode(REQUEST);
+        packet.put(8, (byte) 12);
 
-        assertThat(format.decode(letter)).contains(new VotePacket(new Member("w1", 12), 3, 4, List.of()));
+        assertThat(codec.decode(packet)).contains(new VotePacket(new Member("w1", 12), 3, 4, List.of()));
     }
 
     @Test
-    void what_is_cut_off_or_of_another_version_is_nothing() {
-        assertThat(format.decode(written(ASKS).limit(60))).isEmpty();
-        assertThat(format.decode(written(ASKS).put(0, (byte) 2))).isEmpty();
-        assertThat(format.decode(ByteBuffer.allocate(0))).isEmpty();
+    void a_truncated_datagram_or_another_version_is_dropped() {
+        assertThat(codec.decode(encode(REQUEST).limit(60))).isEmpty();
+        assertThat(codec.decode(encode(REQUEST).put(0, (byte) 2))).isEmpty();
+        assertThat(codec.decode(ByteBuffer.allocate(0))).isEmpty();
     }
 
     @Test
-    void groups_that_nobody_told_of_are_left_out() {
-        assertThat(knowing(Map.of()).encode(new VotePacket(FROM, 3, 4, List.of(ASKS)))).isEmpty();
-        assertThat(knowing(Map.of()).decode(written(ASKS))).contains(new VotePacket(FROM, 3, 4, List.of()));
+    void messages_of_unknown_groups_are_dropped() {
+        assertThat(codecWithKeys(Map.of()).encode(new VotePacket(SENDER, 3, 4, List.of(REQUEST)))).isEmpty();
+        assertThat(codecWithKeys(Map.of()).decode(encode(REQUEST))).contains(new VotePacket(SENDER, 3, 4, List.of()));
+    }
+
+    /** The expected bytes follow the table in the codec's documentation. The HMACs were computed with Python's hmac module. */
+    @Test
+    void the_bytes_match_the_documented_layout() {
+        var datagram = encode(REQUEST, new VoteMessage.Response(DB, -5, 8, false), new VoteMessage.Release(DB, 7));
+
+        assertThat(HexFormat.of().formatHex(datagram.array(), 0, datagram.limit())).isEqualTo("""
+                01 000000000000000b 0000000000000003 0000000000000004 02 7731
+                3f0c9a526a1e4c579a3e0f4d2a6b8c11 00 01 fffffffffffffffb 0000000000000007 0000000000002710
+                dcae2dbdba909336bab69430fb74a4a2
+                3f0c9a526a1e4c579a3e0f4d2a6b8c11 01 00 fffffffffffffffb 0000000000000008 0000000000000000
+                247c0b5d45b85dbea3a21fa66e9603e5
+                3f0c9a526a1e4c579a3e0f4d2a6b8c11 02 01 0000000000000000 0000000000000007 0000000000000000
+                8300a3c741ca06119ed4bc524056b278
+                """.replaceAll("\\s", ""));
+    }
+
+    @Test
+    void a_changed_echo_or_epoch_invalidates_the_hmac() {
+        var lastByteOfEcho = 24;
+        var lastByteOfEpoch = 28 + 33;
+
+        assertThat(codec.decode(encode(REQUEST).put(lastByteOfEcho, (byte) 5)))
+                .contains(new VotePacket(SENDER, 3, 5, List.of()));
+        assertThat(codec.decode(encode(REQUEST).put(lastByteOfEpoch, (byte) 8)))
+                .contains(new VotePacket(SENDER, 3, 4, List.of()));
     }
 }

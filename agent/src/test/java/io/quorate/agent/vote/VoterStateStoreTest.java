@@ -3,7 +3,6 @@ package io.quorate.agent.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.agent.host.DiskSpace;
 import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.PersistedVote;
@@ -26,16 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class VoterStateStoreTest {
 
-    @Test
-    void a_full_disk_is_told_of_before_anything_is_lost() {
-        var unlimited = Path.of("/proc");
-
-        assertThat(DiskSpace.problem(dir, 0)).isEmpty();
-        assertThat(DiskSpace.problem(dir, Long.MAX_VALUE)).contains(dir + " is full");
-        assertThat(DiskSpace.problem(unlimited, Long.MAX_VALUE)).as("it has no size")
-                .isNotEqualTo(Optional.of(unlimited + " is full"));
-    }
-
     private static final String DB = "3f0c";
     private static final Member OTHER = new Member("w2", 22);
     private static final VoterState GRANTED = new VoterState(
@@ -47,169 +36,169 @@ class VoterStateStoreTest {
     @TempDir
     Path dir;
 
-    private Path folder;
+    private Path directory;
 
     @BeforeEach
-    void folder() { folder = dir.resolve("quorate"); }
+    void chooseDirectory() { directory = dir.resolve("quorate"); }
 
     @Test
-    void a_node_that_starts_anew_is_the_same_and_keeps_its_word() throws IOException {
+    void identity_and_votes_survive_a_restart() throws IOException {
         Member self;
-        try (var home = VoterStateStore.open(folder, "w1")) {
-            self = home.self();
-            home.persist(DB, GRANTED);
+        try (var store = VoterStateStore.open(directory, "w1")) {
+            self = store.self();
+            store.persist(DB, GRANTED);
         }
-        try (var home = VoterStateStore.open(folder, "w1")) {
-            assertThat(home.self()).isEqualTo(self).returns("w1", Member::node);
-            assertThat(home.get(DB)).isEqualTo(GRANTED);
-            assertThat(home.get("another")).isEqualTo(VoterState.NONE);
+        try (var store = VoterStateStore.open(directory, "w1")) {
+            assertThat(store.self()).isEqualTo(self).returns("w1", Member::node);
+            assertThat(store.get(DB)).isEqualTo(GRANTED);
+            assertThat(store.get("another")).isEqualTo(VoterState.NONE);
         }
     }
 
     @Test
-    void a_sealed_group_that_this_node_never_ran_is_read_as_written() throws IOException {
+    void a_sealed_epoch_without_a_voting_config_survives_a_restart() throws IOException {
         var sealed = new VoterState(new PersistedVote(7, Optional.empty(), Duration.ZERO), Optional.empty(), false);
-        try (var home = VoterStateStore.open(folder, "w1")) {
-            home.persist(DB, sealed);
+        try (var store = VoterStateStore.open(directory, "w1")) {
+            store.persist(DB, sealed);
         }
-        try (var home = VoterStateStore.open(folder, "w1")) {
-            assertThat(home.get(DB)).isEqualTo(sealed);
+        try (var store = VoterStateStore.open(directory, "w1")) {
+            assertThat(store.get(DB)).isEqualTo(sealed);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{}", "{\"schema\":2,\"epoch\":7,\"lock\":0,\"over\":false}", "[]",
             "{\"schema\":1,\"epoch\":7,\"licence\":{\"epoch\":7}}"})
-    void who_has_lost_a_word_is_somebody_else_and_what_is_left_is_set_aside(String broken) throws IOException {
+    void a_corrupt_file_sets_the_state_aside_and_creates_a_new_identity(String corrupt) throws IOException {
         Member before;
-        try (var home = VoterStateStore.open(folder, "w1")) {
-            before = home.self();
-            home.persist("another", GRANTED);
-            home.persist(DB, GRANTED);
+        try (var store = VoterStateStore.open(directory, "w1")) {
+            before = store.self();
+            store.persist("another", GRANTED);
+            store.persist(DB, GRANTED);
         }
-        Files.writeString(folder.resolve("state").resolve(DB), broken);
+        Files.writeString(directory.resolve("state").resolve(DB), corrupt);
 
-        try (var home = VoterStateStore.open(folder, "w1")) {
-            assertThat(home.self()).isNotEqualTo(before);
-            assertThat(home.get("another")).isEqualTo(VoterState.NONE);
-            assertThat(folder.resolve("broken-1").resolve(DB)).hasContent(broken);
+        try (var store = VoterStateStore.open(directory, "w1")) {
+            assertThat(store.self()).isNotEqualTo(before);
+            assertThat(store.get("another")).isEqualTo(VoterState.NONE);
+            assertThat(directory.resolve("broken-1").resolve(DB)).hasContent(corrupt);
         }
     }
 
-    /** Who goes back to this version must not lose his vote for it. */
+    /** A node must keep its vote after a rollback to this version. */
     @Test
-    void what_a_later_version_has_added_is_left_out() throws IOException {
+    void unknown_keys_from_a_later_version_are_ignored() throws IOException {
         Member self;
-        try (var home = VoterStateStore.open(folder, "w1")) {
-            self = home.self();
-            home.persist(DB, GRANTED);
+        try (var store = VoterStateStore.open(directory, "w1")) {
+            self = store.self();
+            store.persist(DB, GRANTED);
         }
-        var file = folder.resolve("state").resolve(DB);
+        var file = directory.resolve("state").resolve(DB);
         Files.writeString(file, Files.readString(file).replaceFirst("\\{", "{\"since\":\"today\","));
 
-        try (var home = VoterStateStore.open(folder, "w1")) {
-            assertThat(home.self()).isEqualTo(self);
-            assertThat(home.get(DB)).isEqualTo(GRANTED);
+        try (var store = VoterStateStore.open(directory, "w1")) {
+            assertThat(store.self()).isEqualTo(self);
+            assertThat(store.get(DB)).isEqualTo(GRANTED);
         }
     }
 
     @Test
-    void who_has_lost_only_his_number_is_somebody_else_too() throws IOException {
-        try (var home = VoterStateStore.open(folder, "w1")) {
-            home.persist(DB, GRANTED);
+    void a_missing_member_file_discards_the_votes() throws IOException {
+        try (var store = VoterStateStore.open(directory, "w1")) {
+            store.persist(DB, GRANTED);
         }
-        Files.delete(folder.resolve("state").resolve("member"));
+        Files.delete(directory.resolve("state").resolve("member"));
 
-        try (var home = VoterStateStore.open(folder, "w1")) {
-            assertThat(home.get(DB)).isEqualTo(VoterState.NONE);
+        try (var store = VoterStateStore.open(directory, "w1")) {
+            assertThat(store.get(DB)).isEqualTo(VoterState.NONE);
         }
     }
 
     @Test
-    void a_disk_that_comes_to_another_node_has_promised_nothing() throws IOException {
-        try (var home = VoterStateStore.open(folder, "w1")) {
-            home.persist(DB, GRANTED);
+    void the_state_of_another_node_is_discarded() throws IOException {
+        try (var store = VoterStateStore.open(directory, "w1")) {
+            store.persist(DB, GRANTED);
         }
-        try (var home = VoterStateStore.open(folder, "w9")) {
-            assertThat(home.self().node()).isEqualTo("w9");
-            assertThat(home.get(DB)).isEqualTo(VoterState.NONE);
-        }
-    }
-
-    @Test
-    void a_write_that_was_cut_off_changes_nothing() throws IOException {
-        try (var home = VoterStateStore.open(folder, "w1")) {
-            home.persist(DB, GRANTED);
-        }
-        Files.writeString(folder.resolve("state").resolve(DB + ".half"), "{\"schema\":1,\"ep");
-
-        try (var home = VoterStateStore.open(folder, "w1")) {
-            assertThat(home.get(DB)).isEqualTo(GRANTED);
+        try (var store = VoterStateStore.open(directory, "w9")) {
+            assertThat(store.self().node()).isEqualTo("w9");
+            assertThat(store.get(DB)).isEqualTo(VoterState.NONE);
         }
     }
 
     @Test
-    void one_process_alone_speaks_for_a_folder() throws IOException {
-        try (var _ = VoterStateStore.open(folder, "w1")) {
-            // Another process would wait.
-            assertThatThrownBy(() -> VoterStateStore.open(folder, "w1"))
+    void an_interrupted_write_changes_nothing() throws IOException {
+        try (var store = VoterStateStore.open(directory, "w1")) {
+            store.persist(DB, GRANTED);
+        }
+        Files.writeString(directory.resolve("state").resolve(DB + ".half"), "{\"schema\":1,\"ep");
+
+        try (var store = VoterStateStore.open(directory, "w1")) {
+            assertThat(store.get(DB)).isEqualTo(GRANTED);
+        }
+    }
+
+    @Test
+    void only_one_process_can_open_the_directory() throws IOException {
+        try (var _ = VoterStateStore.open(directory, "w1")) {
+            // Another process would block; within one JVM, the second lock throws.
+            assertThatThrownBy(() -> VoterStateStore.open(directory, "w1"))
                     .isInstanceOf(OverlappingFileLockException.class);
         }
-        VoterStateStore.open(folder, "w1").close();
+        VoterStateStore.open(directory, "w1").close();
     }
 
     @Test
-    void who_speaks_for_a_folder_learns_that_another_waits() throws IOException {
-        try (var home = VoterStateStore.open(folder, "w1");
-                var next = FileChannel.open(folder.resolve("next"), StandardOpenOption.WRITE)) {
-            assertThat(home.hasSuccessor()).isFalse();
-            next.lock();
-            assertThat(home.hasSuccessor()).isTrue();
+    void a_waiting_successor_is_detected() throws IOException {
+        try (var store = VoterStateStore.open(directory, "w1");
+                var successor = FileChannel.open(directory.resolve("next"), StandardOpenOption.WRITE)) {
+            assertThat(store.hasSuccessor()).isFalse();
+            successor.lock();
+            assertThat(store.hasSuccessor()).isTrue();
         }
     }
 
     @Test
-    void of_a_group_that_is_gone_nothing_is_left() throws IOException {
-        try (var home = VoterStateStore.open(folder, "w1")) {
-            home.persist(DB, GRANTED);
-            home.remove(DB);
-            assertThat(home.groups()).isEmpty();
+    void removing_a_group_deletes_its_file() throws IOException {
+        try (var store = VoterStateStore.open(directory, "w1")) {
+            store.persist(DB, GRANTED);
+            store.remove(DB);
+            assertThat(store.groups()).isEmpty();
         }
-        assertThat(folder.resolve("state").resolve(DB)).doesNotExist();
+        assertThat(directory.resolve("state").resolve(DB)).doesNotExist();
     }
 
     @Test
-    void nothing_is_promised_that_is_not_on_the_disk() throws IOException {
-        try (var home = VoterStateStore.open(folder, "w1")) {
-            home.persist(DB, GRANTED);
-            var state = folder.resolve("state");
+    void a_failed_write_changes_nothing_and_is_repeated() throws IOException {
+        try (var store = VoterStateStore.open(directory, "w1")) {
+            store.persist(DB, GRANTED);
+            var state = directory.resolve("state");
             Files.move(state, dir.resolve("gone"));
 
-            assertThatThrownBy(() -> home.persist(DB, VoterState.NONE)).isInstanceOf(IOException.class);
-            assertThat(home.get(DB)).isEqualTo(GRANTED);
+            assertThatThrownBy(() -> store.persist(DB, VoterState.NONE)).isInstanceOf(IOException.class);
+            assertThat(store.get(DB)).isEqualTo(GRANTED);
 
             Files.createDirectory(state);
-            home.persist(DB, GRANTED);
-            assertThat(state.resolve(DB)).as("who knows what the write that failed has left").exists();
+            store.persist(DB, GRANTED);
+            assertThat(state.resolve(DB)).as("the file is unknown after a failed write, so it is rewritten").exists();
         }
     }
 
     @Test
-    void who_has_let_the_folder_go_writes_nothing_more_into_it() throws IOException {
-        var home = VoterStateStore.open(folder, "w1");
-        home.close();
+    void a_closed_store_rejects_writes() throws IOException {
+        var store = VoterStateStore.open(directory, "w1");
+        store.close();
 
-        assertThatThrownBy(() -> home.persist(DB, GRANTED)).isInstanceOf(IOException.class);
-        try (var next = VoterStateStore.open(folder, "w1")) {
-            assertThat(next.get(DB)).isEqualTo(VoterState.NONE);
+        assertThatThrownBy(() -> store.persist(DB, GRANTED)).isInstanceOf(IOException.class);
+        try (var successor = VoterStateStore.open(directory, "w1")) {
+            assertThat(successor.get(DB)).isEqualTo(VoterState.NONE);
         }
     }
 
     @Test
-    void nobody_else_reads_the_folder() throws IOException {
-        VoterStateStore.open(folder, "w1").close();
+    void only_the_owner_can_access_the_directory() throws IOException {
+        VoterStateStore.open(directory, "w1").close();
 
-        assertThat(Files.getPosixFilePermissions(folder)).extracting(Enum::name)
+        assertThat(Files.getPosixFilePermissions(directory)).extracting(Enum::name)
                 .allSatisfy(p -> assertThat(p).startsWith("OWNER"));
     }
 }

@@ -26,100 +26,111 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that votes, and the test in the place of another one that asks it. */
+/** The test plays a peer that requests votes over a loopback UDP socket. */
 @Timeout(60)
 class VotingServiceTest {
 
     private static final String GROUP = UUID.randomUUID().toString();
     private static final String NAME = "shop/orders-db";
     private static final String KEY = "secret";
-    private static final Member ASKS = new Member("w2", 2);
+    private static final Member REQUESTER = new Member("w2", 2);
 
     @TempDir
     Path dir;
 
     private final AtomicReference<Duration> now = new AtomicReference<>(Duration.ofMinutes(1));
-    private final VotePacketCodec format = new VotePacketCodec(_ -> Optional.of(KEY.getBytes(StandardCharsets.UTF_8)));
+    private final VotePacketCodec codec = new VotePacketCodec(_ -> Optional.of(KEY.getBytes(StandardCharsets.UTF_8)));
 
     @Test
-    void what_was_recorded_and_is_sent_again_gets_no_vote() throws IOException {
-        var here = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (var channel = DatagramChannel.open().bind(here);
-                var agent = new VotingService(VoterStateStore.open(dir, "w1"), now::get, here)) {
-            agent.assign(new Assignment(GROUP, NAME, KEY, Map.of(ASKS, (InetSocketAddress) channel.getLocalAddress()), 1,
+    void a_replayed_request_is_not_granted() throws IOException {
+        var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (var channel = DatagramChannel.open().bind(loopback);
+                var service = new VotingService(VoterStateStore.open(dir, "w1"), now::get, loopback)) {
+            service.assign(new Assignment(GROUP, NAME, KEY, Map.of(REQUESTER, (InetSocketAddress) channel.getLocalAddress()), 1,
                     Optional.empty(), false, 0, Map.of(), Set.of()));
 
-            var stranger = ask(channel, agent, question(0));
-            assertThat(yes(stranger)).as("it has never heard of the voter").isFalse();
-            var recorded = question(stranger.nonce());
-            assertThat(yes(ask(channel, agent, recorded))).isTrue();
+            var firstContact = exchange(channel, service, request(0));
+            assertThat(isGranted(firstContact)).as("the request does not echo the voter's nonce").isFalse();
+            var recorded = request(firstContact.nonce());
+            assertThat(isGranted(exchange(channel, service, recorded))).isTrue();
 
             now.set(now.get().plusSeconds(10));
-            assertThat(yes(ask(channel, agent, recorded))).isFalse();
+            assertThat(isGranted(exchange(channel, service, recorded))).isFalse();
         }
     }
 
     @Test
-    void who_is_told_of_a_group_again_has_no_vote_on_epochs_that_it_may_have_forgotten() throws IOException {
-        var here = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (var channel = DatagramChannel.open().bind(here);
-                var agent = new VotingService(VoterStateStore.open(dir, "w1"), now::get, here)) {
-            agent.assign(new Assignment(GROUP, NAME, KEY, Map.of(ASKS, (InetSocketAddress) channel.getLocalAddress()), 2,
+    void a_voter_without_state_refuses_epochs_before_its_first_assignment() throws IOException {
+        var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (var channel = DatagramChannel.open().bind(loopback);
+                var service = new VotingService(VoterStateStore.open(dir, "w1"), now::get, loopback)) {
+            service.assign(new Assignment(GROUP, NAME, KEY, Map.of(REQUESTER, (InetSocketAddress) channel.getLocalAddress()), 2,
                     Optional.empty(), false, 0, Map.of(), Set.of()));
 
-            var mark = ask(channel, agent, question(0)).nonce();
-            assertThat(yes(ask(channel, agent, question(mark)))).isFalse();
+            var nonce = exchange(channel, service, request(0)).nonce();
+            assertThat(isGranted(exchange(channel, service, request(nonce)))).isFalse();
         }
     }
 
-    /** Else a second passes, and those that are not asked before their node is lost know nothing of the loss. */
+    /** Otherwise a second is lost, and a peer that has not voted yet would not notice the failure of the active node. */
     @Test
-    void all_vote_in_the_first_round_for_a_node_that_they_have_never_heard_of() throws IOException {
-        var here = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (var runs = new VotingService(VoterStateStore.open(dir.resolve("w1"), "w1"), now::get, here);
-                var one = new VotingService(VoterStateStore.open(dir.resolve("w2"), "w2"), now::get, here);
-                var other = new VotingService(VoterStateStore.open(dir.resolve("w3"), "w3"), now::get, here)) {
-            var all = List.of(runs, one, other);
-            var owners = all.stream().collect(Collectors.toMap(VotingService::self, VotingService::address));
-            for (var agent : all) {
-                agent.assign(
-                        new Assignment(GROUP, NAME, KEY, owners, 1,
-                                Optional.of(new VotingConfig(1, List.copyOf(owners.keySet()),
-                                        LeaseTiming.of(Duration.ofSeconds(8)))).filter(_ -> agent == runs),
+    void all_peers_vote_in_the_first_round_on_first_contact() throws IOException {
+        var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (var active = new VotingService(VoterStateStore.open(dir.resolve("w1"), "w1"), now::get, loopback);
+                var peer1 = new VotingService(VoterStateStore.open(dir.resolve("w2"), "w2"), now::get, loopback);
+                var peer2 = new VotingService(VoterStateStore.open(dir.resolve("w3"), "w3"), now::get, loopback)) {
+            var all = List.of(active, peer1, peer2);
+            var peers = all.stream().collect(Collectors.toMap(VotingService::self, VotingService::address));
+            for (var service : all) {
+                service.assign(
+                        new Assignment(GROUP, NAME, KEY, peers, 1,
+                                Optional.of(new VotingConfig(1, List.copyOf(peers.keySet()),
+                                        LeaseTiming.of(Duration.ofSeconds(8)))).filter(_ -> service == active),
                                 false, 0, Map.of(),
                                 Set.of()));
             }
 
-            runs.runRound();
+            active.runRound();
 
-            Awaitility.await().until(() -> runs.leaseHolder(GROUP).orElseThrow().expiresAt().isPositive());
-            Awaitility.await().until(() -> one.votedFor(GROUP).isPresent() && other.votedFor(GROUP).isPresent());
+            Awaitility.await().until(() -> active.leaseHolder(GROUP).orElseThrow().expiresAt().isPositive());
+            Awaitility.await().until(() -> peer1.votedFor(GROUP).isPresent() && peer2.votedFor(GROUP).isPresent());
         }
     }
 
     @Test
-    void whose_vote_is_free_promises_it_to_nobody_when_it_is_told_to() throws IOException {
-        var here = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (var agent = new VotingService(VoterStateStore.open(dir, "w1"), now::get, here)) {
-            agent.assign(new Assignment(GROUP, NAME, KEY, Map.of(), 1, Optional.empty(), false, 0, Map.of(), Set.of()));
-            agent.assign(new Assignment(GROUP, NAME, KEY, Map.of(), 1, Optional.empty(), false, 1, Map.of(), Set.of()));
-            agent.sealEpochs();
+    void a_free_vote_is_sealed_on_request() throws IOException {
+        var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (var service = new VotingService(VoterStateStore.open(dir, "w1"), now::get, loopback)) {
+            service.assign(new Assignment(GROUP, NAME, KEY, Map.of(), 1, Optional.empty(), false, 0, Map.of(), Set.of()));
+            service.assign(new Assignment(GROUP, NAME, KEY, Map.of(), 1, Optional.empty(), false, 1, Map.of(), Set.of()));
+            service.sealEpochs();
 
-            assertThat(agent.sealedEpoch(GROUP)).isEqualTo(1);
+            assertThat(service.sealedEpoch(GROUP)).isEqualTo(1);
         }
     }
 
-    private ByteBuffer question(long repeats) {
-        return format.encode(new VotePacket(ASKS, 7, repeats,
-                List.of(new VoteMessage.Request(GROUP, repeats, 1, Duration.ofSeconds(10), true)))).getFirst();
+    @Test
+    void an_assignment_with_an_older_epoch_is_ignored() throws IOException {
+        var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (var service = new VotingService(VoterStateStore.open(dir, "w1"), now::get, loopback)) {
+            service.assign(new Assignment(GROUP, NAME, KEY, Map.of(), 2, Optional.empty(), false, 0, Map.of(), Set.of()));
+            service.assign(new Assignment(GROUP, NAME, KEY, Map.of(), 1, Optional.empty(), false, 0, Map.of(), Set.of()));
+
+            assertThat(service.assignment(GROUP)).map(Assignment::epoch).contains(2L);
+        }
     }
 
-    private VotePacket ask(DatagramChannel channel, VotingService agent, ByteBuffer question) throws IOException {
-        channel.send(question.duplicate(), agent.address());
-        var answer = ByteBuffer.allocate(VotePacketCodec.MAX_DATAGRAM_BYTES);
-        channel.receive(answer);
-        return format.decode(answer.flip()).orElseThrow();
+    private ByteBuffer request(long echo) {
+        return codec.encode(new VotePacket(REQUESTER, 7, echo,
+                List.of(new VoteMessage.Request(GROUP, echo, 1, Duration.ofSeconds(10), true)))).getFirst();
     }
 
-    private static boolean yes(VotePacket answer) { return ((VoteMessage.Response) answer.messages().getFirst()).granted(); }
+    private VotePacket exchange(DatagramChannel channel, VotingService service, ByteBuffer request) throws IOException {
+        channel.send(request.duplicate(), service.address());
+        var response = ByteBuffer.allocate(VotePacketCodec.MAX_DATAGRAM_BYTES);
+        channel.receive(response);
+        return codec.decode(response.flip()).orElseThrow();
+    }
+
+    private static boolean isGranted(VotePacket response) { return ((VoteMessage.Response) response.messages().getFirst()).granted(); }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class PowerCutTest {
 
     private static final int NODES = 9;
-    private static final String MOUNT_REFUSED = "waits until its group may run on this node";
+    private static final String MOUNT_REFUSED = "cannot start until its group is permitted to run on this node";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path dir;

@@ -40,16 +40,16 @@ import org.junit.jupiter.api.io.TempDir;
 class OperatorClientTest {
 
     private static final String GROUP = UUID.randomUUID().toString();
-    private static final String NOTHING_NEW = "{\"version\": \"1\", \"groups\": [], \"over\": [], \"gone\": []}";
+    private static final String NO_CHANGES = "{\"version\": \"1\", \"groups\": [], \"over\": [], \"gone\": []}";
 
     @TempDir
     Path dir;
 
-    private volatile String answer = NOTHING_NEW;
-    private volatile String heard = "";
+    private volatile String response = NO_CHANGES;
+    private volatile String lastRequest = "";
 
-    /** What the chart and its operator make in a cluster: the agent trusts who answers. */
-    private final class Installed implements SecretApi, CaBundleTarget {
+    /** Stands in for the chart's Secret and CA bundle, so that the agent trusts the test's server. */
+    private final class FakeInstallation implements SecretApi, CaBundleTarget {
         private Secret secret = new SecretBuilder().withNewMetadata().withName("quorate-webhook").endMetadata().build();
 
         @Override
@@ -62,9 +62,9 @@ class OperatorClientTest {
         public CaBundle read() {
             var file = dir.resolve("ca.crt");
             try {
-                return new CaBundle("localhost", Files.exists(file) ? Files.readString(file) : "", trusted -> {
+                return new CaBundle("localhost", Files.exists(file) ? Files.readString(file) : "", pem -> {
                     try {
-                        Files.writeString(file, trusted);
+                        Files.writeString(file, pem);
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
@@ -75,81 +75,81 @@ class OperatorClientTest {
         }
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         try (exchange) {
-            heard = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            var text = answer.getBytes(StandardCharsets.UTF_8);
+            lastRequest = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            var text = response.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, text.length);
             exchange.getResponseBody().write(text);
         }
     }
 
-    /** As an operator of a later version would tell it. */
+    /** An operator of a later version could send such a response. */
     @Test
-    void an_agent_that_can_not_take_what_it_is_told_says_so_until_it_can() throws IOException {
-        var installed = new Installed();
+    void an_unreadable_response_is_reported_until_a_readable_one_arrives() throws IOException {
+        var installation = new FakeInstallation();
         Files.writeString(dir.resolve("token"), "token");
-        var here = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        var door = new TlsServer.Endpoint("port", 0, "/agents", this::answer, Duration.ofMillis(100));
-        try (var server = new TlsServer(door, installed, installed, Clock.systemUTC());
-                var agent = new VotingService(VoterStateStore.open(dir.resolve("home"), "w1"), BootClock::uptime,
-                        here)) {
+        var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        var endpoint = new TlsServer.Endpoint("port", 0, "/agents", this::respond, Duration.ofMillis(100));
+        try (var server = new TlsServer(endpoint, installation, installation, Clock.systemUTC());
+                var voting = new VotingService(VoterStateStore.open(dir.resolve("state"), "w1"), BootClock::uptime,
+                        loopback)) {
             Awaitility.await().until(server::hasCertificate);
-            var pods = new PodSupervisor(agent, new PermitStore(dir.resolve("permits"), System.out::println),
+            var pods = new PodSupervisor(voting, new PermitStore(dir.resolve("permits"), System.out::println),
                     new ReleasedPodStore(dir.resolve("released")), dir, "boot-1",
                     BootClock::uptime);
             try (var _ = new OperatorClient(URI.create("https://localhost:" + server.port() + "/agents"),
-                    dir.resolve("token"), dir.resolve("ca.crt"), agent, pods,
+                    dir.resolve("token"), dir.resolve("ca.crt"), voting, pods,
                     new AssignmentStore(dir.resolve("duties")),
                     () -> {})) {
-                Awaitility.await("all is well").until(() -> !heard.isEmpty() && !heard.contains("trouble"));
+                Awaitility.await("no error is reported").until(() -> !lastRequest.isEmpty() && !lastRequest.contains("trouble"));
 
-                answer = NOTHING_NEW.replace("\"groups\": []",
+                response = NO_CHANGES.replace("\"groups\": []",
                         "\"groups\": [{\"schema\": 99, \"epoch\": 1, \"withdrawn\": false, \"sealed\": 0}]");
-                Awaitility.await("it tells its trouble").until(() -> heard.contains("schema 99"));
+                Awaitility.await("the error is reported").until(() -> lastRequest.contains("schema 99"));
 
-                answer = NOTHING_NEW;
-                Awaitility.await("all is well again").until(() -> !heard.isEmpty() && !heard.contains("trouble"));
+                response = NO_CHANGES;
+                Awaitility.await("the error is cleared").until(() -> !lastRequest.isEmpty() && !lastRequest.contains("trouble"));
             }
         }
     }
 
-    /** It may be the operator's node, too: then the answer that this one waits for never comes. */
+    /** The operator may have been running on that peer's node, and then the pending response never arrives. */
     @Test
-    void an_agent_that_waits_asks_anew_once_another_node_has_fallen_silent() throws IOException {
-        var installed = new Installed();
+    void the_long_poll_restarts_when_a_peer_stops_renewing_its_lease() throws IOException {
+        var installation = new FakeInstallation();
         Files.writeString(dir.resolve("token"), "token");
-        var here = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         var now = new AtomicReference<>(Duration.ofMinutes(1));
-        var questions = new AtomicInteger();
-        var door = new TlsServer.Endpoint("port", 0, "/agents", _ -> questions.incrementAndGet(),
+        var requests = new AtomicInteger();
+        var endpoint = new TlsServer.Endpoint("port", 0, "/agents", _ -> requests.incrementAndGet(),
                 Duration.ofMillis(100));
-        try (var server = new TlsServer(door, installed, installed, Clock.systemUTC());
-                var runs = new VotingService(VoterStateStore.open(dir.resolve("w1"), "w1"), now::get, here);
-                var votes = new VotingService(VoterStateStore.open(dir.resolve("w2"), "w2"), now::get, here)) {
+        try (var server = new TlsServer(endpoint, installation, installation, Clock.systemUTC());
+                var active = new VotingService(VoterStateStore.open(dir.resolve("w1"), "w1"), now::get, loopback);
+                var voter = new VotingService(VoterStateStore.open(dir.resolve("w2"), "w2"), now::get, loopback)) {
             Awaitility.await().until(server::hasCertificate);
-            var owners = Map.of(runs.self(), runs.address(), votes.self(), votes.address());
-            var duty = new Assignment(GROUP, "shop/db", "key", owners, 1, Optional.empty(), false, 0, Map.of(),
+            var peers = Map.of(active.self(), active.address(), voter.self(), voter.address());
+            var assignment = new Assignment(GROUP, "shop/db", "key", peers, 1, Optional.empty(), false, 0, Map.of(),
                     Set.of());
-            votes.assign(duty);
-            runs.assign(new Assignment(GROUP, "shop/db", "key", owners, 1, Optional.of(new VotingConfig(1,
-                    List.of(runs.self(), votes.self(), new Member("w3", 3)), LeaseTiming.of(Duration.ofSeconds(8)))),
+            voter.assign(assignment);
+            active.assign(new Assignment(GROUP, "shop/db", "key", peers, 1, Optional.of(new VotingConfig(1,
+                    List.of(active.self(), voter.self(), new Member("w3", 3)), LeaseTiming.of(Duration.ofSeconds(8)))),
                     false,
                     0, Map.of(), Set.of()));
-            runs.runRound();
-            Awaitility.await().until(() -> votes.votedFor(GROUP).isPresent());
-            var pods = new PodSupervisor(votes, new PermitStore(dir.resolve("permits"), System.out::println),
+            active.runRound();
+            Awaitility.await().until(() -> voter.votedFor(GROUP).isPresent());
+            var pods = new PodSupervisor(voter, new PermitStore(dir.resolve("permits"), System.out::println),
                     new ReleasedPodStore(dir.resolve("released")), dir, "boot-1",
                     now::get);
             try (var _ = new OperatorClient(URI.create("https://localhost:" + server.port() + "/agents"),
-                    dir.resolve("token"), dir.resolve("ca.crt"), votes, pods,
+                    dir.resolve("token"), dir.resolve("ca.crt"), voter, pods,
                     new AssignmentStore(dir.resolve("duties")),
                     () -> {})) {
-                Awaitility.await("it waits for an answer").until(() -> questions.get() == 1);
+                Awaitility.await("the long poll is pending").until(() -> requests.get() == 1);
 
                 now.set(now.get().plusSeconds(4));
 
-                Awaitility.await("it asks anew").until(() -> questions.get() == 2);
+                Awaitility.await("the long poll is restarted").until(() -> requests.get() == 2);
             }
         }
     }

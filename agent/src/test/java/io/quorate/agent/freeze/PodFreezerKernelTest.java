@@ -1,0 +1,21 @@
+package io.quorate.agent.freeze;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs {@link PodFreezerTest} with a real process, once for each cgroup version that this kernel has mounted. */
+@Tag("root")
+@ParameterizedClass(allowZeroInvocations = true)
+@MethodSource(KernelPod.MOUNTS)
+class PodFreezerKernelTest extends PodFreezerTest {
+
+    @Parameter
+    Path mount;
+
+    @Override
+    TestPod createPod(Path scratch) throws IOException { return new KernelPod(mount, scratch); }
+}

@@ -1,0 +1,2 @@
+/** The entry point of the image and the archive, and the training run for their AOT cache. */
+package io.quorate.dist;
