@@ -2,6 +2,7 @@ package io.quorate.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
@@ -134,6 +135,20 @@ class GroupEvaluatorTest {
 
         assertThat(newPass.join()).isFalse();
         assertThat(permits.availablePermits()).as("the permit is released").isEqualTo(1);
+    }
+
+    /** The event that triggers a retry may be newer than the reads of the attempt that failed. */
+    @Test
+    void a_retry_does_not_reuse_the_reads_of_an_unfinished_live_pass() {
+        pod("db-0");
+        informers.sync(client);
+        assertThat(evaluate().orElseThrow().plan().steps()).isNotEmpty();
+        client.nodes().withName("w1").edit(n -> new NodeBuilder(n).editSpec().withUnschedulable(true).endSpec().build());
+        nanoTime.addAndGet(Duration.ofMillis(500).toNanos());
+
+        evaluator.discardUnfinishedPass("shop", "db");
+
+        assertThat(evaluate().orElseThrow().observation().state().node("w1").cordoned()).isTrue();
     }
 
     /** A cached pass reuses earlier results only for kinds that have no informer. */

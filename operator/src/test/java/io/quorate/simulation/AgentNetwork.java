@@ -5,23 +5,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Carries what agents tell each other: late, twice, or not at all; between machines that reach each other. */
+/** The UDP network between the agents. It delays, duplicates and drops packets, and observes partitions. */
 final class AgentNetwork {
 
-    /** What is older, agents do not believe. */
-    private static final int LATEST = 4000;
+    /** Real agents reject older packets as replays. */
+    private static final int MAX_DELAY_MILLIS = 4000;
 
-    /** What an agent is told. */
-    interface Letter {
-        void to(SimulatedAgent agent);
+    /** A packet, represented by its effect on the receiving agent. */
+    interface Packet {
+        void deliverTo(SimulatedAgent agent);
     }
 
-    private record Late(long at, Machine from, InetSocketAddress to, Letter letter) {}
+    private record DelayedPacket(long at, Machine from, InetSocketAddress to, Packet packet) {}
 
     private final World world;
     private final Random random;
-    private final List<Late> underWay = new ArrayList<>();
-    private long number;
+    private final List<DelayedPacket> inFlight = new ArrayList<>();
+    private long lastRequestId;
 
     AgentNetwork(World world) {
         this.world = world;
@@ -30,28 +30,28 @@ final class AgentNetwork {
 
     long millis() { return world.millis; }
 
-    /** That no question had before. */
-    long number() { return ++number; }
+    /** An ID that no earlier vote request had. */
+    long nextRequestId() { return ++lastRequestId; }
 
-    void send(Machine from, InetSocketAddress to, Letter letter) {
-        var fate = from.address.equals(to) ? 0 : random.nextInt(100);
-        if (fate < 90) {
-            arrive(from, to, letter);
+    void send(Machine from, InetSocketAddress to, Packet packet) {
+        var roll = from.address.equals(to) ? 0 : random.nextInt(100);
+        if (roll < 90) {
+            arrive(from, to, packet);
         }
-        if (fate >= 85 && fate < 95) {
-            underWay.add(new Late(world.millis + random.nextInt(LATEST), from, to, letter));
+        if (roll >= 85 && roll < 95) {
+            inFlight.add(new DelayedPacket(world.millis + random.nextInt(MAX_DELAY_MILLIS), from, to, packet));
         }
     }
 
     void deliver() {
-        for (var late : underWay.stream().filter(l -> l.at() <= world.millis).toList()) {
-            underWay.remove(late);
-            arrive(late.from(), late.to(), late.letter());
+        for (var delayed : inFlight.stream().filter(l -> l.at() <= world.millis).toList()) {
+            inFlight.remove(delayed);
+            arrive(delayed.from(), delayed.to(), delayed.packet());
         }
     }
 
-    private void arrive(Machine from, InetSocketAddress to, Letter letter) {
+    private void arrive(Machine from, InetSocketAddress to, Packet packet) {
         world.everywhere().filter(m -> m.address.equals(to)).filter(m -> m == from || from.sends && m.hears)
-                .filter(Machine::hasAgent).findFirst().ifPresent(m -> letter.to(m.agent));
+                .filter(Machine::hasAgent).findFirst().ifPresent(m -> packet.deliverTo(m.agent));
     }
 }

@@ -62,7 +62,7 @@ final class Judge {
     /** After every event. */
     void check() {
         world.machines.keySet().stream().filter(n -> !world.ready(n)).forEach(n -> notReadyAt.put(n, world.millis));
-        world.halts.look();
+        world.selfFencing.update();
         var one = new HashMap<String, Machine.Container>();
         var where = new HashMap<String, String>();
         world.everywhere().forEach(m -> m.running(world.millis).forEach(c -> {
@@ -193,7 +193,7 @@ final class Judge {
         next.unsettled().stream().map(Instance::node).forEach(listed(group)::add);
         next.instances().stream().filter(Instance::settled).forEach(i -> {
             if (stopped.add(i.podUid())) {
-                world.halts.stopped(group, i);
+                world.selfFencing.onStopped(group, i);
             }
             hold(world.falseFences.excuse(i) || !world.running(group).contains(i.podUid()),
                     () -> "1 (at most one): " + i.podUid()
@@ -228,7 +228,7 @@ final class Judge {
                                 + next.unsettled().stream().map(Instance::podUid)
                                         .toList());
                 world.falseFences.claimed(group);
-                world.halts.claimed(group, c);
+                world.selfFencing.onClaimed(group, c);
                 quorate(group, declared, next, c);
             }
         });
@@ -240,7 +240,7 @@ final class Judge {
             return;
         }
         hold(!claim.reason().equals("NodeSilent") || foundSilent(claim.node())
-                || world.halts.apart(claim.node(), writing),
+                || world.selfFencing.mayAppearIsolated(claim.node(), writing),
                 () -> "6 (progress): " + claim.node()
                         + " is left as silent, and it was not found to be before " + writing + " at " + world.millis);
         var votes = before.owners().stream().filter(this::there).toList();
@@ -268,7 +268,7 @@ final class Judge {
     /** Whether it was Ready and renewing all the time since the look began. */
     private boolean there(String node) {
         return world.ready(node) && notReadyAt.getOrDefault(node, 0L) < writing.startedAt() && !foundSilent(node)
-                && !world.halts.apart(node, writing);
+                && !world.selfFencing.mayAppearIsolated(node, writing);
     }
 
     /**

@@ -128,7 +128,7 @@ final class Kubelet {
 
     private static boolean mayStart(Machine machine, Machine.Container container) {
         if (container.waits) {
-            container.permit = machine.hasAgent() ? machine.agent.admits(container.uid).orElse(null) : null;
+            container.permit = machine.hasAgent() ? machine.agent.startPermit(container.uid).orElse(null) : null;
         }
         return !container.waits || container.permit != null;
     }

@@ -60,7 +60,7 @@ final class Machine {
     SimulatedAgent agent;
     /** When it will be there again. */
     long agentFrom;
-    Disk disk;
+    AgentDisk disk;
     /** Where its agent listens. */
     final InetSocketAddress address;
     /** A fence of this boot has succeeded, and it runs on. */

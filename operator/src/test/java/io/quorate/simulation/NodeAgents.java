@@ -13,26 +13,26 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.Supplier;
 
-/** The agents of all nodes, in some schedules: there from the beginning, or installed while groups run; and what befalls them. */
+/** The agents of all nodes and their faults. In a schedule with agents, they are installed at the start or later. */
 final class NodeAgents {
 
-    private static final int ROUND = 1000;
-    private static final int LEASE = 15_000;
+    private static final int TICK_MILLIS = 1000;
+    private static final int LEADER_LEASE_MILLIS = 15_000;
 
     private final World world;
     private final Random random;
     private final AgentNetwork network;
-    /** Empty if there never are any. */
-    private Optional<LeaseTiming> terms = Optional.empty();
+    /** Empty in a schedule without agents. */
+    private Optional<LeaseTiming> timing = Optional.empty();
     private boolean installed;
-    /** Whether new pods are to do without them, as they are to be taken away. */
-    private boolean leaving;
-    /** The operator that answers them. */
+    /** Whether the agents are being removed, so that new pods get no agent volume. */
+    private boolean removing;
+    /** The name of the operator that the agents sync with. */
     private String leader = "one";
     /** By operator, when the agents last synced with it. */
     private final Map<String, Long> ledAt = new HashMap<>();
-    /** Since when it has not. */
-    private long awaySince = Long.MAX_VALUE;
+    /** Since when that operator has been unreachable. */
+    private long leaderAbsentSince = Long.MAX_VALUE;
 
     NodeAgents(World world) {
         this.world = world;
@@ -40,13 +40,13 @@ final class NodeAgents {
         network = new AgentNetwork(world);
     }
 
-    /** In some schedules. */
-    void plan() {
-        terms = Optional.of(LeaseTiming.of(Duration.ofSeconds(3 + random.nextInt(8))));
-        world.tell(() -> "there are agents, with " + terms.orElseThrow());
+    /** Makes this a schedule with agents. */
+    void enable() {
+        timing = Optional.of(LeaseTiming.of(Duration.ofSeconds(3 + random.nextInt(8))));
+        world.tell(() -> "there are agents, with " + timing.orElseThrow());
         if (random.nextInt(4) > 0) {
             install();
-            // They were there before these groups.
+            // The agents were installed before the groups were created.
             world.server.waiting = true;
         }
     }
@@ -65,76 +65,76 @@ final class NodeAgents {
 
     boolean installed() { return installed; }
 
-    boolean planned() { return terms.isPresent(); }
+    boolean enabled() { return timing.isPresent(); }
 
     private void install() {
         installed = true;
         world.tell(() -> "agents are installed on all nodes");
     }
 
-    /** What an operator knows of them. */
-    Optional<AgentRegistry> book(Supplier<Duration> clock) {
-        return terms.map(_ -> new AgentRegistry(uid -> "key of " + uid, terms.filter(_ -> !leaving), clock));
+    /** The registry for a starting operator; empty in a schedule without agents. */
+    Optional<AgentRegistry> newRegistry(Supplier<Duration> clock) {
+        return timing.map(_ -> new AgentRegistry(uid -> "key of " + uid, timing.filter(_ -> !removing), clock));
     }
 
-    /** Operators that start from now on have groups run without votes. */
-    void leave() {
-        leaving = true;
+    /** Begins to remove the agents. Operators that start from now on withdraw the votes. */
+    void beginRemoval() {
+        removing = true;
         world.server.waiting = false;
-        world.tell(() -> "agents are to be taken away");
+        world.tell(() -> "the removal of the agents begins");
     }
 
-    /** An agent was heard. */
-    void heard() { world.server.waiting = !leaving; }
+    /** After an agent has synced, new pods get the agent volume. */
+    void onAgentSync() { world.server.waiting = !removing; }
 
-    /** A person restarts what has waited for an agent. Once there is no such pod any more, the agents go. */
-    private void takeAway() {
-        var asking = world.server.pods.values().stream().filter(AgentCsiDriver::hasAgentVolume).toList();
-        if (asking.isEmpty()) {
+    /** Restarts pods that have the agent volume, and uninstalls the agents once no such pod is left. */
+    private void continueRemoval() {
+        var podsWithAgentVolume = world.server.pods.values().stream().filter(AgentCsiDriver::hasAgentVolume).toList();
+        if (podsWithAgentVolume.isEmpty()) {
             installed = false;
-            terms = Optional.empty();
+            timing = Optional.empty();
             world.everywhere().forEach(m -> m.agent = null);
             world.occurred.add(Fault.AGENTS_GONE);
-            world.tell(() -> "the agents are taken away");
+            world.tell(() -> "the agents are uninstalled");
         } else if (random.nextInt(5) == 0) {
-            asking.stream().filter(p -> !Shapes.deleted(p)).findFirst().ifPresent(p -> {
+            podsWithAgentVolume.stream().filter(p -> !Shapes.deleted(p)).findFirst().ifPresent(p -> {
                 world.tell(() -> "a person restarts " + p.getMetadata().getUid());
                 world.server.delete(p, OptionalLong.empty());
             });
         }
     }
 
-    /** Time passes, second by second where there are agents. */
-    void pass(long millis, List<SimulatedOperator> operators, boolean prompt) {
-        if (leaving && installed && !operators.isEmpty()) {
-            takeAway();
+    /** Advances time, in steps of one second if agents are installed. */
+    void advance(long millis, List<SimulatedOperator> operators, boolean prompt) {
+        if (removing && installed && !operators.isEmpty()) {
+            continueRemoval();
         }
         if (!installed) {
             world.millis += millis;
             return;
         }
-        for (var left = millis; left > 0; left -= ROUND) {
-            world.millis += Math.min(left, ROUND);
+        for (var left = millis; left > 0; left -= TICK_MILLIS) {
+            world.millis += Math.min(left, TICK_MILLIS);
             network.deliver();
-            var leads = lead(operators);
-            leads.ifPresent(o -> ledAt.put(o.name, world.millis));
-            world.everywhere().filter(m -> m.powered && !m.frozen).forEach(m -> round(m, leads, prompt));
+            var currentLeader = electLeader(operators);
+            currentLeader.ifPresent(o -> ledAt.put(o.name, world.millis));
+            world.everywhere().filter(m -> m.powered && !m.frozen).forEach(m -> tick(m, currentLeader, prompt));
             world.judge.check();
         }
     }
 
-    /** Another one leads once this one has not been there for a while, or for no reason at all. */
-    private Optional<SimulatedOperator> lead(List<SimulatedOperator> operators) {
-        var leads = operators.stream().filter(o -> o.name.equals(leader)).findFirst();
-        awaySince = leads.isPresent() ? Long.MAX_VALUE : Math.min(awaySince, world.millis);
-        if (!operators.isEmpty() && (world.millis - awaySince > LEASE || random.nextInt(300) == 0)) {
+    /** Returns the leader if it is reachable. Leadership changes after its Lease expires, and at random. */
+    private Optional<SimulatedOperator> electLeader(List<SimulatedOperator> operators) {
+        var currentLeader = operators.stream().filter(o -> o.name.equals(leader)).findFirst();
+        leaderAbsentSince = currentLeader.isPresent() ? Long.MAX_VALUE : Math.min(leaderAbsentSince, world.millis);
+        if (!operators.isEmpty() && (world.millis - leaderAbsentSince > LEADER_LEASE_MILLIS || random.nextInt(300) == 0)) {
             leader = operators.get(random.nextInt(operators.size())).name;
-            world.tell(() -> "agents ask operator " + leader + " now");
+            world.tell(() -> "the agents now sync with operator " + leader);
         }
-        return leads;
+        return currentLeader;
     }
 
-    private void round(Machine machine, Optional<SimulatedOperator> leads, boolean prompt) {
+    private void tick(Machine machine, Optional<SimulatedOperator> currentLeader, boolean prompt) {
         if (machine.apartUntil <= world.millis) {
             machine.apartUntil = Long.MAX_VALUE;
             machine.sends = true;
@@ -147,101 +147,101 @@ final class NodeAgents {
             return;
         }
         if (machine.talks() && (prompt || random.nextInt(10) > 0)) {
-            leads.ifPresent(machine.agent::ask);
+            currentLeader.ifPresent(machine.agent::sync);
         }
-        machine.agent.round();
-        if (machine.agent.ended()) {
-            away(machine);
+        machine.agent.tick();
+        if (machine.agent.finishShutdown()) {
+            stopAgent(machine);
             if (machine.permitted().anyMatch(c -> c.permit.isPermanent())) {
                 world.occurred.add(Fault.VOTES_FOR_GOOD);
             }
         }
     }
 
-    private void away(Machine machine) {
+    private void stopAgent(Machine machine) {
         var seconds = random.nextInt(2) * random.nextInt(60);
         machine.agent = null;
         machine.agentFrom = world.millis + seconds * 1000L;
-        world.tell(() -> "the agent of " + machine.node + " is gone, and away for " + seconds + " s");
+        world.tell(() -> "the agent of " + machine.node + " exits and stays down for " + seconds + " s");
     }
 
-    /** @param silent whether the machine may fall silent */
-    void trouble(Machine machine, boolean silent) {
+    /** @param mayLoseHeartbeats whether the fault may also stop the renewals of the node's Lease */
+    void injectFault(Machine machine, boolean mayLoseHeartbeats) {
         if (!installed) {
             install();
             return;
         }
         var node = machine.node;
-        switch (random.nextInt(silent ? 8 : 6)) {
-            case 0 -> away(machine);
+        switch (random.nextInt(mayLoseHeartbeats ? 8 : 6)) {
+            case 0 -> stopAgent(machine);
             case 1 -> {
                 if (machine.agent != null) {
-                    machine.agent.end(Duration.ofSeconds(random.nextInt(30)));
-                    world.tell(() -> "the agent of " + node + " is to end");
+                    machine.agent.beginShutdown(Duration.ofSeconds(random.nextInt(30)));
+                    world.tell(() -> "the agent of " + node + " begins to shut down");
                 }
             }
-            case 2, 3, 4 -> cut(machine);
+            case 2, 3, 4 -> togglePartition(machine);
             case 5 -> loseDisk(machine);
             case 6 -> {
                 machine.frozen = !machine.frozen && machine.powered;
-                world.tell(() -> node + (machine.frozen ? " stands still" : " goes on"));
+                world.tell(() -> node + (machine.frozen ? " is paused" : " resumes"));
             }
             default -> {
                 machine.reachable = !machine.reachable;
-                world.tell(() -> node + (machine.reachable ? " is reached" : " is not reached") + " by the API server");
+                world.tell(() -> node + (machine.reachable ? " can" : " cannot") + " reach the API server");
             }
         }
     }
 
-    /** It is apart from the other nodes until its votes have run out, or almost. Agents may be replaced by newer ones just then. */
-    void disturb(Machine machine) {
-        cut(machine);
+    /** Partitions a node for about as long as its votes last. Sometimes all agents restart at the same time. */
+    void partitionBriefly(Machine machine) {
+        togglePartition(machine);
         if (random.nextInt(3) == 0) {
             world.everywhere().forEach(m -> m.agent = null);
-            world.tell(() -> "all agents start anew");
+            world.tell(() -> "all agents restart");
         }
-        var lock = terms.map(LeaseTiming::lock).orElseThrow().toMillis();
+        var lock = timing.map(LeaseTiming::lock).orElseThrow().toMillis();
         machine.apartUntil = world.millis + lock - 2000 + random.nextInt(8000);
     }
 
-    /** From the other nodes: both ways, or one. */
-    private void cut(Machine machine) {
-        var whole = machine.sends && machine.hears;
-        machine.sends = !whole || random.nextInt(3) == 0;
-        machine.hears = !whole || !machine.sends || random.nextInt(3) == 0;
-        if (whole && machine.sends && machine.hears) {
+    /** Partitions a node from its peers in one or both directions, or ends its partition. */
+    private void togglePartition(Machine machine) {
+        var connected = machine.sends && machine.hears;
+        machine.sends = !connected || random.nextInt(3) == 0;
+        machine.hears = !connected || !machine.sends || random.nextInt(3) == 0;
+        if (connected && machine.sends && machine.hears) {
             machine.sends = false;
             machine.hears = false;
         }
         machine.apartUntil = Long.MAX_VALUE;
-        world.tell(() -> machine.node + " sends " + (machine.sends ? "letters" : "none") + " and hears "
-                + (machine.hears ? "others" : "nobody"));
+        world.tell(() -> machine.node + (machine.sends ? " can" : " cannot") + " send vote packets, and "
+                + (machine.hears ? "can" : "cannot") + " receive them");
     }
 
-    /** It is installed anew, or somebody has only removed the agent's folder. */
+    /** Reinstalls the machine, or only deletes the agent's state directory. */
     private void loseDisk(Machine machine) {
-        var anew = random.nextBoolean();
-        if (anew) {
+        var reinstalled = random.nextBoolean();
+        if (reinstalled) {
             machine.power(false);
             machine.power(true);
         }
         machine.agent = null;
-        machine.disk = disk(machine.node);
+        machine.disk = newDisk(machine.node);
         world.occurred.add(Fault.DISK_LOST);
-        world.tell(() -> machine.node + (anew ? " is installed anew" : " has lost its agent's folder"));
+        world.tell(() -> machine.node + (reinstalled ? " is reinstalled" : " has lost its agent's state directory"));
     }
 
-    Disk disk(String node) { return new Disk(new Member(node, random.nextInt(Integer.MAX_VALUE))); }
+    AgentDisk newDisk(String node) { return new AgentDisk(new Member(node, random.nextInt(Integer.MAX_VALUE))); }
 
-    /** A machine that nobody reaches any more, or all do again. */
-    void follow(Machine machine) {
+    /** Usually makes the connectivity of a machine to its peers match its connectivity to the API server. */
+    void mirrorApiPartition(Machine machine) {
         if (random.nextInt(3) > 0) {
             machine.sends = machine.reachable;
             machine.hears = machine.reachable;
         }
     }
 
-    void well(Machine machine) {
+    void heal(Machine machine) {
         machine.sends = true;
         machine.hears = true;
         machine.frozen = false;

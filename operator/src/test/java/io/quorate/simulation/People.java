@@ -48,7 +48,7 @@ final class People {
             }
             case 3, 4 -> {
                 machine.reachable = !machine.reachable;
-                world.agents.follow(machine);
+                world.agents.mirrorApiPartition(machine);
                 world.tell(() -> node + (machine.reachable ? " is reachable" : " is cut off"));
             }
             case 5 -> {

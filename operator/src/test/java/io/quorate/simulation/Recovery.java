@@ -99,7 +99,7 @@ final class Recovery {
             machine.hung = false;
             machine.unwell = false;
             machine.full = false;
-            world.agents.well(machine);
+            world.agents.heal(machine);
             machine.power(!off);
             world.cordon(node, false);
             if (off) {

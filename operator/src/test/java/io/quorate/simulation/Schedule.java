@@ -35,7 +35,7 @@ final class Schedule {
         world = new World(random, telling);
         people = new People(world);
         if (random.nextBoolean()) {
-            world.agents.plan();
+            world.agents.enable();
         }
         var size = random.nextInt(20);
         var nodes = size == 0 ? 9 : size < 10 ? 5 : fewest() + random.nextInt(3);
@@ -44,7 +44,7 @@ final class Schedule {
         if (random.nextBoolean()) {
             world.power.install();
         }
-        var wishes = new Wishes(random, !world.server.methods.isEmpty(), world.agents.planned());
+        var wishes = new Wishes(random, !world.server.methods.isEmpty(), world.agents.enabled());
         IntStream.rangeClosed(1, groups).forEach(i -> declare("g" + i, wishes));
         operators[0] = started("one");
         operators[1] = started("two");
@@ -53,7 +53,7 @@ final class Schedule {
 
     /** Two nodes have no votes. */
     private int fewest() {
-        return world.agents.planned() && random.nextInt(5) > 0 ? VotingConfig.MIN_VOTERS : 2;
+        return world.agents.enabled() && random.nextInt(5) > 0 ? VotingConfig.MIN_VOTERS : 2;
     }
 
     private void declare(String name, Wishes wishes) {
@@ -184,9 +184,9 @@ final class Schedule {
         } else if (dice < 71) {
             operator();
         } else if (dice < 85) {
-            if (world.agents.planned() && random.nextInt(3) == 0) {
+            if (world.agents.enabled() && random.nextInt(3) == 0) {
                 var machine = target();
-                world.agents.trouble(machine, !people.declaredOffInVain(machine));
+                world.agents.injectFault(machine, !people.declaredOffInVain(machine));
             } else {
                 people.machine(target());
             }
@@ -236,7 +236,7 @@ final class Schedule {
             return;
         }
         // Votes have to run out before anything comes of it.
-        if (depth == 0 && random.nextInt(world.agents.planned() ? 5 : 10) == 0) {
+        if (depth == 0 && random.nextInt(world.agents.enabled() ? 5 : 10) == 0) {
             calm();
             return;
         }
@@ -255,7 +255,7 @@ final class Schedule {
             var seconds = world.agents.installed() ? 1 + random.nextInt(6) : 6;
             left -= seconds;
             if (world.agents.installed() && random.nextInt(5) == 0) {
-                world.agents.disturb(target());
+                world.agents.partitionBriefly(target());
             }
             world.pass(seconds, watching(), false);
             for (var operator : watching()) {
@@ -280,7 +280,7 @@ final class Schedule {
 
     private void operator() {
         if (world.agents.installed() && random.nextInt(12) == 0) {
-            world.agents.leave();
+            world.agents.beginRemoval();
             List.of(0, 1).forEach(this::startAnew);
             return;
         }

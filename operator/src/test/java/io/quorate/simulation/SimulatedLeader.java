@@ -4,7 +4,7 @@ import io.quorate.agents.AgentRegistry;
 import io.quorate.agents.AgentSyncHandler;
 import io.quorate.core.spec.Declaration;
 
-/** What agents and groups have to do with each other in one operator. */
+/** The counterpart of {@code AgentCoordinator} in a simulated operator. */
 record SimulatedLeader(World world, AgentRegistry registry, WorkQueue queue) implements AgentSyncHandler.Leader {
 
     @Override
@@ -13,7 +13,7 @@ record SimulatedLeader(World world, AgentRegistry registry, WorkQueue queue) imp
     }
 
     @Override
-    public void onAgentSync(boolean begins) { world.agents.heard(); }
+    public void onAgentSync(boolean firstSync) { world.agents.onAgentSync(); }
 
     @Override
     public void enqueue(Declaration group) { queue.add(group.name()); }

@@ -92,8 +92,8 @@ final class SimulatedOperator {
         queue = new WorkQueue(world);
         informers = new SimulatedInformers(world, heartbeats, queue, this::reads);
         connection = new Connection(world.server, fate);
-        book = world.agents.book(() -> Duration.ofNanos(clock.nanoTime()));
-        var agents = book.<Agents>map(b -> new Hearsay(world.agents, b)).orElse(Agents.NONE);
+        book = world.agents.newRegistry(() -> Duration.ofNanos(clock.nanoTime()));
+        var agents = book.<Agents>map(b -> new RemovableAgents(world.agents, b)).orElse(Agents.NONE);
         reads = new SharedReads(connection, () -> informers, clock::nanoTime);
         var groupRecords = new GroupRecords(connection, clock);
         var nodeRecords = new NodeRecords(connection, World.SYSTEM);

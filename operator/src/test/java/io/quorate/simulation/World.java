@@ -41,7 +41,7 @@ final class World {
     final Judge judge;
     final PowerSwitch power;
     final NodeAgents agents;
-    final Halts halts = new Halts(this);
+    final SelfFencingTracker selfFencing = new SelfFencingTracker(this);
     final Map<String, Machine> machines = new TreeMap<>();
     /** Machines whose node has another machine by now. */
     final List<Machine> former = new ArrayList<>();
@@ -83,7 +83,7 @@ final class World {
                 new InetSocketAddress(InetAddress.ofLiteral("10.0.0." + bought), 7412),
                 random.nextInt(7_200_000) - 3_600_000L, random.nextInt(1001) - 500,
                 new Machine.Pace(0.985 + random.nextInt(31) / 1e3, Duration.ofMillis(random.nextInt(900))));
-        machine.disk = agents.disk(node);
+        machine.disk = agents.newDisk(node);
         machines.put(node, machine);
         return machine;
     }
@@ -154,7 +154,7 @@ final class World {
     /** Time passes in small steps, in which everybody but the operators' own work goes on. */
     void pass(int seconds, List<SimulatedOperator> watching, boolean prompt) {
         for (var left = seconds * 1000; left > 0; left -= TICK) {
-            agents.pass(Math.min(left, TICK), watching, prompt);
+            agents.advance(Math.min(left, TICK), watching, prompt);
             everywhere().forEach(m -> kubelet.pass(m, millis, prompt));
             judge.check();
             for (var operator : watching) {
@@ -175,7 +175,7 @@ final class World {
 
     /** Time passes in which nobody reaches the API server; what runs, runs on. */
     void away(int seconds) {
-        agents.pass(seconds * 1000L, List.of(), false);
+        agents.advance(seconds * 1000L, List.of(), false);
         if (seconds > Heartbeats.GAP.toSeconds()) {
             backAt = millis;
         }

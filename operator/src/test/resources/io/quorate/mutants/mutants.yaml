@@ -410,6 +410,7 @@
 - {rule: a new state in a node record triggers the groups of the node, file: watch/Triggers.java, find: "if (change.stateChanged())", replace: "if (false)"}
 - {rule: a changed allocation triggers the groups that it keeps away, file: watch/Triggers.java, find: "change.excludedGroups().forEach(deferredGroups::add);", replace: ""}
 - {rule: a relabelled pod triggers its former group, file: watch/Triggers.java, find: "event.versions().flatMap(p -> groupOf(p)", replace: "Stream.of(event.latest()).flatMap(p -> groupOf(p)"}
+- {rule: a retry discards the reads of an unfinished live pass, file: reconcile/GroupEvaluator.java, find: "if (isInLivePass(namespace, name)) {", replace: "if (false) {"}
 - {rule: a changed group triggers the groups that name it, file: watch/Triggers.java, find: "dependencies.affectedBy(event).forEach(enqueue);", replace: ""}
 - {rule: the cache event of a status update triggers the groups that read the status, file: watch/GroupDependencies.java, find: "naming(changed).forEach(readers::add);", replace: ""}
 - {rule: an agent that appears or disappears triggers a running group, file: agents/AgentRegistry.java, find: "return !current.reconcileTriggers().equals(before.reconcileTriggers());", replace: "return !current.reconcileTriggers().equals(before.reconcileTriggers()) && current.unavailableAgents().equals(before.unavailableAgents());"}

@@ -6,10 +6,10 @@ import io.quorate.core.state.AgentObservations;
 import io.quorate.core.state.Agents;
 import io.quorate.core.voting.VotingConfig;
 
-/** What an operator hears of agents. Once they are taken away it is nothing, as the chart starts operators anew then. */
-record Hearsay(NodeAgents agents, AgentRegistry book) implements Agents {
+/** An operator's view of the agents. It is empty once they are uninstalled, because the chart then restarts the operator. */
+record RemovableAgents(NodeAgents agents, AgentRegistry registry) implements Agents {
 
-    private Agents source() { return agents.planned() ? book : NONE; }
+    private Agents source() { return agents.enabled() ? registry : NONE; }
 
     @Override
     public AgentObservations observations(String groupUid, GroupRecord record) {
@@ -17,5 +17,5 @@ record Hearsay(NodeAgents agents, AgentRegistry book) implements Agents {
     }
 
     @Override
-    public void seal(String groupUid, VotingConfig licence) { source().seal(groupUid, licence); }
+    public void seal(String groupUid, VotingConfig config) { source().seal(groupUid, config); }
 }
