@@ -25,7 +25,8 @@ public final class Main {
                     settings.address());
             Thread.currentThread().join();
         } catch (IllegalArgumentException | IOException e) {
-            Log.printStartupError("quorate-agent: Cannot start: " + (e instanceof IOException ? e.toString() : e.getMessage()));
+            Log.printStartupError(
+                    "quorate-agent: Cannot start: " + (e instanceof IOException ? e.toString() : e.getMessage()));
             System.exit(2);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -36,7 +37,8 @@ public final class Main {
         try {
             agent.shutDown(settings.shutdownTimeout());
         } catch (IOException e) {
-            LOG.error("Cannot shut down the agent in order; pods whose permits expire stay frozen until an agent renews them: {}",
+            LOG.error(
+                    "Cannot shut down the agent in order; pods whose permits expire stay frozen until an agent renews them: {}",
                     e.toString());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -21,7 +21,8 @@ import java.util.Optional;
  * @param identityDirectory the directory with the service account token and the operator's CA bundle
  * @param shutdownTimeout how long the agent keeps running after SIGTERM if no successor process appears
  */
-record Settings(String node, InetSocketAddress address, Path stateDirectory, Path permitDirectory, Path kubeletDirectory,
+record Settings(String node, InetSocketAddress address, Path stateDirectory, Path permitDirectory,
+        Path kubeletDirectory,
         Path cgroupRoot, Optional<URI> operator, Path identityDirectory, Duration shutdownTimeout) {
 
     /**

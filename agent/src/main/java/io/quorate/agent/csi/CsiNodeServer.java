@@ -74,14 +74,16 @@ public final class CsiNodeServer implements AutoCloseable {
         var csiSocket = kubeletDirectory.resolve("plugins/" + DRIVER + "/csi.sock");
         // The kubelet watches plugins_registry, and learns the path of the CSI socket from the registration service.
         servers = List.of(serve(csiSocket, identityService(), nodeService()),
-                serve(kubeletDirectory.resolve("plugins_registry/" + DRIVER + "-reg.sock"), registrationService(csiSocket)));
+                serve(kubeletDirectory.resolve("plugins_registry/" + DRIVER + "-reg.sock"),
+                        registrationService(csiSocket)));
     }
 
     private static ServerServiceDefinition identityService() {
         return new UnaryService("csi.v1.Identity")
                 .add("GetPluginInfo", GetPluginInfoRequest.parser(), GetPluginInfoResponse.parser(),
                         _ -> GetPluginInfoResponse.newBuilder().setName(DRIVER).setVendorVersion("1").build())
-                .add("GetPluginCapabilities", GetPluginCapabilitiesRequest.parser(), GetPluginCapabilitiesResponse.parser(),
+                .add("GetPluginCapabilities", GetPluginCapabilitiesRequest.parser(),
+                        GetPluginCapabilitiesResponse.parser(),
                         _ -> GetPluginCapabilitiesResponse.getDefaultInstance())
                 .add("Probe", ProbeRequest.parser(), ProbeResponse.parser(), _ -> ProbeResponse.getDefaultInstance())
                 .build();
@@ -93,7 +95,8 @@ public final class CsiNodeServer implements AutoCloseable {
                         _ -> NodeGetInfoResponse.newBuilder().setNodeId(node).build())
                 .add("NodeGetCapabilities", NodeGetCapabilitiesRequest.parser(), NodeGetCapabilitiesResponse.parser(),
                         _ -> NodeGetCapabilitiesResponse.getDefaultInstance())
-                .add("NodePublishVolume", NodePublishVolumeRequest.parser(), NodePublishVolumeResponse.parser(), this::publish)
+                .add("NodePublishVolume", NodePublishVolumeRequest.parser(), NodePublishVolumeResponse.parser(),
+                        this::publish)
                 .add("NodeUnpublishVolume", NodeUnpublishVolumeRequest.parser(), NodeUnpublishVolumeResponse.parser(),
                         this::unpublish)
                 .build();
@@ -117,11 +120,14 @@ public final class CsiNodeServer implements AutoCloseable {
         return RegistrationStatusResponse.getDefaultInstance();
     }
 
-    private NodePublishVolumeResponse publish(NodePublishVolumeRequest request) throws IOException, InterruptedException {
+    private NodePublishVolumeResponse publish(NodePublishVolumeRequest request)
+            throws IOException, InterruptedException {
         var podUid = request.getVolumeContextOrDefault(POD_UID_KEY, "");
         if (podUid.isEmpty()) {
-            throw Status.INVALID_ARGUMENT.withDescription("The request has no " + POD_UID_KEY + " because CSIDriver " + DRIVER
-                    + " does not set podInfoOnMount: true; reinstall the chart").asRuntimeException();
+            throw Status.INVALID_ARGUMENT
+                    .withDescription("The request has no " + POD_UID_KEY + " because CSIDriver " + DRIVER
+                            + " does not set podInfoOnMount: true; reinstall the chart")
+                    .asRuntimeException();
         }
         var epoch = gate.awaitAdmission(podUid);
         if (epoch.isEmpty()) {
@@ -155,8 +161,10 @@ public final class CsiNodeServer implements AutoCloseable {
     private Path volumePath(String targetPath) {
         var path = Path.of(targetPath).normalize();
         if (!path.startsWith(kubeletDirectory.resolve("pods"))) {
-            throw Status.INVALID_ARGUMENT.withDescription("The target_path \"" + path + "\" is outside " + kubeletDirectory
-                    + "/pods; set agent.kubeletFolder to the kubelet's --root-dir").asRuntimeException();
+            throw Status.INVALID_ARGUMENT
+                    .withDescription("The target_path \"" + path + "\" is outside " + kubeletDirectory
+                            + "/pods; set agent.kubeletFolder to the kubelet's --root-dir")
+                    .asRuntimeException();
         }
         return path;
     }

@@ -36,7 +36,8 @@ public final class UnaryService {
         definition = ServerServiceDefinition.builder(name);
     }
 
-    <Q extends MessageLite, R extends MessageLite> UnaryService add(String method, Parser<Q> requests, Parser<R> responses,
+    <Q extends MessageLite, R extends MessageLite> UnaryService add(String method, Parser<Q> requests,
+            Parser<R> responses,
             Handler<Q, R> handler) {
         definition.addMethod(descriptor(name + "/" + method, requests, responses),
                 ServerCalls.asyncUnaryCall((request, caller) -> {

@@ -72,7 +72,9 @@ public sealed interface Cgroup {
             public FileVisitResult visitFileFailed(Path file, IOException e) { return FileVisitResult.CONTINUE; }
 
             @Override
-            public FileVisitResult postVisitDirectory(Path directory, IOException e) { return FileVisitResult.CONTINUE; }
+            public FileVisitResult postVisitDirectory(Path directory, IOException e) {
+                return FileVisitResult.CONTINUE;
+            }
         });
         return found;
     }
@@ -182,7 +184,9 @@ public sealed interface Cgroup {
             return pids;
         }
 
-        private String readState() throws IOException { return Files.readString(directory.resolve(STATE_FILE)).strip(); }
+        private String readState() throws IOException {
+            return Files.readString(directory.resolve(STATE_FILE)).strip();
+        }
 
         private void writeState(String state) throws IOException {
             Files.writeString(directory.resolve(STATE_FILE), state, StandardOpenOption.WRITE);

@@ -43,7 +43,8 @@ public final class PodFreezer {
      * @param warnings receives a message when a cgroup is frozen or thawed
      * @param errors receives a message for each failure
      */
-    public PodFreezer(PermitStore store, Path cgroupRoot, String bootId, Supplier<Duration> uptime, Consumer<String> warnings,
+    public PodFreezer(PermitStore store, Path cgroupRoot, String bootId, Supplier<Duration> uptime,
+            Consumer<String> warnings,
             Consumer<String> errors) {
         this.store = store;
         this.cgroupRoot = cgroupRoot;
@@ -71,7 +72,8 @@ public final class PodFreezer {
         try {
             var now = uptime.get();
             return !startRefreshIfDue(now)
-                    && permits.values().stream().allMatch(p -> p.filter(permit -> permit.isValid(bootId, now)).isPresent());
+                    && permits.values().stream()
+                            .allMatch(p -> p.filter(permit -> permit.isValid(bootId, now)).isPresent());
         } catch (RuntimeException _) {
             return false;
         }
@@ -172,7 +174,8 @@ public final class PodFreezer {
             cgroups.remove(podUid);
         } catch (IOException | RuntimeException e) {
             cgroups.remove(podUid);
-            errors.accept("Cannot freeze, thaw or kill the cgroup of pod " + podUid + "; retrying in the next check: " + e);
+            errors.accept(
+                    "Cannot freeze, thaw or kill the cgroup of pod " + podUid + "; retrying in the next check: " + e);
         }
     }
 }

@@ -186,7 +186,8 @@ public final class PodSupervisor implements StartGate {
         for (var assignment : voting.assignments()) {
             var unassigned = assignment.config().isEmpty() && assignment.pods().isEmpty();
             // A pod whose permit is unreadable may belong to any group.
-            if (unassigned && !groupsWithPods.contains(assignment.groupUid()) && !groupsWithPods.contains(UNKNOWN_GROUP)) {
+            if (unassigned && !groupsWithPods.contains(assignment.groupUid())
+                    && !groupsWithPods.contains(UNKNOWN_GROUP)) {
                 voting.releaseLease(assignment.groupUid(), assignment.epoch());
             }
         }
@@ -248,7 +249,8 @@ public final class PodSupervisor implements StartGate {
                 return OptionalLong.of(permit.get().epoch());
             }
         } catch (IOException e) {
-            LOG.error("Cannot find the cgroup or write the permit of pod {}; the pod does not start until a retry succeeds: {}",
+            LOG.error(
+                    "Cannot find the cgroup or write the permit of pod {}; the pod does not start until a retry succeeds: {}",
                     podUid, e.toString());
         }
         return OptionalLong.empty();

@@ -24,7 +24,8 @@ public record ReleasedPodStore(Path directory) {
             Files.createDirectories(directory);
             AtomicFile.write(directory.resolve(podUid), Long.toString(epoch));
         } catch (IOException e) {
-            LOG.error("Cannot persist that pod {} has outlived its group; it keeps running, but will not start after a reboot: {}",
+            LOG.error(
+                    "Cannot persist that pod {} has outlived its group; it keeps running, but will not start after a reboot: {}",
                     podUid, e.toString());
         }
     }
@@ -42,5 +43,7 @@ public record ReleasedPodStore(Path directory) {
     }
 
     /** Removes a pod that has terminated. */
-    void remove(String podUid) throws IOException { AtomicFile.delete(directory.resolve(podUid)); }
+    void remove(String podUid) throws IOException {
+        AtomicFile.delete(directory.resolve(podUid));
+    }
 }

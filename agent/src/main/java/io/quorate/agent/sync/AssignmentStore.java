@@ -85,7 +85,8 @@ public final class AssignmentStore {
                 } catch (NoSuchFileException _) {
                     removed.add(groupUid);
                 } catch (RuntimeException e) {
-                    LOG.error("Cannot parse the assignment in {}; ignoring it until the operator sends it again: {}", file,
+                    LOG.error("Cannot parse the assignment in {}; ignoring it until the operator sends it again: {}",
+                            file,
                             e.getMessage());
                 }
             }

@@ -185,10 +185,12 @@ public final class OperatorClient implements AutoCloseable {
         return new SyncRequest(voting.self().number(), voting.address().getAddress().getHostAddress(),
                 voting.address().getPort(), knownVersion, voting.assignments().stream()
                         .map(a -> groupState(a, started.getOrDefault(a.groupUid(), List.of()), now)).toList(),
-                Optional.of(responseError).filter(e -> !e.isEmpty()).or(voting::problem).or(pods::problem).orElse(null));
+                Optional.of(responseError).filter(e -> !e.isEmpty()).or(voting::problem).or(pods::problem)
+                        .orElse(null));
     }
 
-    private SyncRequest.GroupState groupState(Assignment assignment, List<PodSupervisor.StartedPod> started, Duration now) {
+    private SyncRequest.GroupState groupState(Assignment assignment, List<PodSupervisor.StartedPod> started,
+            Duration now) {
         var groupUid = assignment.groupUid();
         var lastHolder = voting.leaseHolder(groupUid);
         var unreleased = lastHolder.filter(h -> !h.released());

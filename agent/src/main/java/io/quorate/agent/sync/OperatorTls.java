@@ -87,7 +87,8 @@ final class OperatorTls {
             var managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             managers.init(trustStore);
             var context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[]{new ChainOnlyTrustManager((X509TrustManager) managers.getTrustManagers()[0])},
+            context.init(null,
+                    new TrustManager[]{new ChainOnlyTrustManager((X509TrustManager) managers.getTrustManagers()[0])},
                     null);
             return HttpClient.newBuilder().sslContext(context).connectTimeout(connectTimeout).build();
         } catch (GeneralSecurityException e) {

@@ -36,7 +36,9 @@ final class GroupVoter {
     }
 
     /** Returns an immutable snapshot of the current state. */
-    VotingParticipant participant() { return participant.get(); }
+    VotingParticipant participant() {
+        return participant.get();
+    }
 
     /** Returns this node's quorum lease, or empty if the node was never assigned to run the group. */
     Optional<LeaseHolder> leaseHolder() {
@@ -116,7 +118,8 @@ final class GroupVoter {
      * @return the response, or empty if a previous write is still in progress
      * @throws IOException if the vote cannot be persisted; the caller must not respond
      */
-    Optional<VoteMessage.Response> respond(Member requester, VoteMessage.Request request, Map<Long, String> settledEpochs)
+    Optional<VoteMessage.Response> respond(Member requester, VoteMessage.Request request,
+            Map<Long, String> settledEpochs)
             throws IOException {
         if (!writeLock.tryLock()) {
             return Optional.empty();

@@ -14,7 +14,8 @@ sealed interface VoteMessage {
      * @param lock how long the voter must withhold its vote from other nodes
      * @param wantsVote false for a pre-vote, which only checks that the voter is reachable and binds it to nothing
      */
-    record Request(String groupUid, long requestId, long epoch, Duration lock, boolean wantsVote) implements VoteMessage {
+    record Request(String groupUid, long requestId, long epoch, Duration lock,
+            boolean wantsVote) implements VoteMessage {
 
         Request asPreVote() {
             return new Request(groupUid, requestId, epoch, lock, false);

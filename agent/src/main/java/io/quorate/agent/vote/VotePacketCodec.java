@@ -120,13 +120,15 @@ final class VotePacketCodec {
 
     private static byte[] encodeHeader(Member sender, long nonce, long echo) {
         var name = sender.node().getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(FIXED_HEADER_BYTES + name.length).put(VERSION).putLong(sender.number()).putLong(nonce)
+        return ByteBuffer.allocate(FIXED_HEADER_BYTES + name.length).put(VERSION).putLong(sender.number())
+                .putLong(nonce)
                 .putLong(echo).put((byte) name.length).put(name).array();
     }
 
     private static byte[] encodeBody(VoteMessage message) {
         return switch (message) {
-            case VoteMessage.Request m -> encodeBody(m, REQUEST, m.wantsVote(), m.requestId(), m.epoch(), m.lock().toMillis());
+            case VoteMessage.Request m ->
+                encodeBody(m, REQUEST, m.wantsVote(), m.requestId(), m.epoch(), m.lock().toMillis());
             case VoteMessage.Response m -> encodeBody(m, RESPONSE, m.granted(), m.requestId(), m.highestEpoch(), 0);
             case VoteMessage.Release m -> encodeBody(m, RELEASE, true, 0, m.epoch(), 0);
         };

@@ -31,7 +31,8 @@ record VoterStateJson(int schema, long epoch, Member holder, long lock, long lon
     static String write(VoterState state) {
         var vote = state.vote();
         return Json.write(new VoterStateJson(SCHEMA, vote.epoch(), vote.holder().orElse(null), vote.lock().toMillis(),
-                vote.inheritedLock().toMillis(), state.config().map(VotingConfigJson::of).orElse(null), state.released()));
+                vote.inheritedLock().toMillis(), state.config().map(VotingConfigJson::of).orElse(null),
+                state.released()));
     }
 
     /** @throws IllegalArgumentException if the text is malformed, incomplete or has another schema */

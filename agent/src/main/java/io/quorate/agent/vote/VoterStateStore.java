@@ -81,7 +81,8 @@ public final class VoterStateStore implements AutoCloseable {
      * @throws IOException if the directory cannot be read or written
      */
     public static VoterStateStore open(Path directory, String node) throws IOException {
-        Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY)));
+        Files.createDirectories(directory,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY)));
         var directoryLock = openLockFile(directory, "lock");
         try {
             try (var successorLock = openLockFile(directory, SUCCESSOR_LOCK_FILE)) {
@@ -92,8 +93,10 @@ public final class VoterStateStore implements AutoCloseable {
             try {
                 return new VoterStateStore(stateDirectory, directoryLock, node);
             } catch (IllegalArgumentException e) {
-                LOG.warn("Cannot use the voter state in {}; setting it aside and starting as a new voter, whose votes count from"
-                        + " each group's next epoch: {}", stateDirectory, e.getMessage());
+                LOG.warn(
+                        "Cannot use the voter state in {}; setting it aside and starting as a new voter, whose votes count from"
+                                + " each group's next epoch: {}",
+                        stateDirectory, e.getMessage());
                 setAside(stateDirectory);
                 return new VoterStateStore(stateDirectory, directoryLock, node);
             }
@@ -134,7 +137,8 @@ public final class VoterStateStore implements AutoCloseable {
             var member = Json.read(text, new TypeReference<Member>() {
             });
             if (!node.equals(member.node())) {
-                throw new IllegalArgumentException("the state belongs to node " + member.node() + ", but this node is " + node);
+                throw new IllegalArgumentException(
+                        "the state belongs to node " + member.node() + ", but this node is " + node);
             }
             return member;
         } catch (JsonProcessingException e) {

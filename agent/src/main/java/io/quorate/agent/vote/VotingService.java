@@ -79,7 +79,8 @@ public final class VotingService implements AutoCloseable {
      * @param uptime the time since this node booted
      * @param address the UDP address on which other agents reach this one
      */
-    public VotingService(VoterStateStore store, Supplier<Duration> uptime, InetSocketAddress address) throws IOException {
+    public VotingService(VoterStateStore store, Supplier<Duration> uptime, InetSocketAddress address)
+            throws IOException {
         this.store = store;
         this.uptime = uptime;
         store.groups().forEach(this::voter);
@@ -127,7 +128,8 @@ public final class VotingService implements AutoCloseable {
             try {
                 voter(assignment.groupUid()).seal(assignment.epochToSeal());
             } catch (IOException e) {
-                LOG.error("Cannot persist the epoch seal of group {}; retrying in 1s, and its failover may be delayed: {}",
+                LOG.error(
+                        "Cannot persist the epoch seal of group {}; retrying in 1s, and its failover may be delayed: {}",
                         assignment.name(), e.toString());
             }
         }
@@ -204,8 +206,10 @@ public final class VotingService implements AutoCloseable {
                     voter(groupUid).releaseLease(epoch);
                     announceReleaseUntil.put(groupUid, uptime.get().plus(holder.get().config().timing().lock()));
                 } catch (IOException e) {
-                    LOG.error("Cannot persist the lease release of group {}; retrying, and its next owner may have to wait for"
-                            + " the lease to expire: {}", groupName(groupUid), e.toString());
+                    LOG.error(
+                            "Cannot persist the lease release of group {}; retrying, and its next owner may have to wait for"
+                                    + " the lease to expire: {}",
+                            groupName(groupUid), e.toString());
                 } finally {
                     pendingReleases.remove(groupUid);
                 }
@@ -276,7 +280,8 @@ public final class VotingService implements AutoCloseable {
         var fresh = echoAge == 0 || echoAge == 1;
         var previousNonce = fresh ? peerNonces.put(packet.sender(), packet.nonce()) : Long.valueOf(packet.nonce());
         // A peer that has restarted has a new random nonce.
-        var learnedNonce = previousNonce == null || packet.nonce() != previousNonce && packet.nonce() != previousNonce + 1;
+        var learnedNonce = previousNonce == null
+                || packet.nonce() != previousNonce && packet.nonce() != previousNonce + 1;
         var forWriter = new ArrayList<VoteMessage>();
         for (var message : packet.messages()) {
             switch (message) {
@@ -308,7 +313,8 @@ public final class VotingService implements AutoCloseable {
     private void onResponse(Member voter, VoteMessage.Response response, boolean learnedNonce) {
         var preVoteSucceeded = voter(response.groupUid()).recordResponse(voter, response);
         if (preVoteSucceeded || learnedNonce) {
-            sendToPeers(assignment(response.groupUid()).stream().toList(), peer -> preVoteSucceeded || peer.equals(voter));
+            sendToPeers(assignment(response.groupUid()).stream().toList(),
+                    peer -> preVoteSucceeded || peer.equals(voter));
         }
     }
 
@@ -326,7 +332,8 @@ public final class VotingService implements AutoCloseable {
                 case VoteMessage.Response _ -> Optional.empty();
             };
         } catch (IOException e) {
-            LOG.error("Cannot persist the vote for node {} in group {}; the request gets no response: {}", sender.node(),
+            LOG.error("Cannot persist the vote for node {} in group {}; the request gets no response: {}",
+                    sender.node(),
                     groupName(message.groupUid()), e.toString());
             return Optional.empty();
         }

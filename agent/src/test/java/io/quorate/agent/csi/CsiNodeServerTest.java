@@ -58,7 +58,9 @@ class CsiNodeServerTest {
 
     private final class FakeGate implements StartGate {
         @Override
-        public OptionalLong awaitAdmission(String podUid) { return podUid.equals(POD_UID) ? epoch : OptionalLong.empty(); }
+        public OptionalLong awaitAdmission(String podUid) {
+            return podUid.equals(POD_UID) ? epoch : OptionalLong.empty();
+        }
 
         @Override
         public Optional<String> problem() { return problem; }
@@ -95,14 +97,16 @@ class CsiNodeServerTest {
     private void publish(Path target, Map<String, String> context) {
         call(csiSocket(), UnaryService.descriptor("csi.v1.Node/NodePublishVolume", NodePublishVolumeRequest.parser(),
                 NodePublishVolumeResponse.parser()),
-                NodePublishVolumeRequest.newBuilder().setTargetPath(target.toString()).putAllVolumeContext(context).build());
+                NodePublishVolumeRequest.newBuilder().setTargetPath(target.toString()).putAllVolumeContext(context)
+                        .build());
     }
 
     private void publish(Path target) { publish(target, Map.of(POD_UID_KEY, POD_UID)); }
 
     private void unpublish(Path target) {
-        call(csiSocket(), UnaryService.descriptor("csi.v1.Node/NodeUnpublishVolume", NodeUnpublishVolumeRequest.parser(),
-                NodeUnpublishVolumeResponse.parser()),
+        call(csiSocket(),
+                UnaryService.descriptor("csi.v1.Node/NodeUnpublishVolume", NodeUnpublishVolumeRequest.parser(),
+                        NodeUnpublishVolumeResponse.parser()),
                 NodeUnpublishVolumeRequest.newBuilder().setTargetPath(target.toString()).build());
     }
 
@@ -119,7 +123,8 @@ class CsiNodeServerTest {
         assertThat(info).returns("CSIPlugin", PluginInfo::getType).returns("quorate.io", PluginInfo::getName)
                 .returns(List.of("1.0.0"), PluginInfo::getSupportedVersionsList);
         assertThat(call(Path.of(info.getEndpoint()), UnaryService.descriptor("csi.v1.Identity/GetPluginInfo",
-                GetPluginInfoRequest.parser(), GetPluginInfoResponse.parser()), GetPluginInfoRequest.getDefaultInstance())
+                GetPluginInfoRequest.parser(), GetPluginInfoResponse.parser()),
+                GetPluginInfoRequest.getDefaultInstance())
                 .getName()).isEqualTo("quorate.io");
         assertThat(nodeId()).isEqualTo("w1");
     }
@@ -184,18 +189,23 @@ class CsiNodeServerTest {
         assertThat(rawCall(registrationSocket(), "pluginregistration.Registration/GetInfo", "")).isEqualTo(
                 field(1, "CSIPlugin") + field(2, "quorate.io") + field(3, csiSocket().toString()) + field(4, "1.0.0"));
         // Field 1 as a varint with the value 1: plugin_registered.
-        assertThat(rawCall(registrationSocket(), "pluginregistration.Registration/NotifyRegistrationStatus", "\010\001"))
+        assertThat(
+                rawCall(registrationSocket(), "pluginregistration.Registration/NotifyRegistrationStatus", "\010\001"))
                 .isEmpty();
-        assertThat(rawCall(csiSocket(), "csi.v1.Identity/GetPluginInfo", "")).isEqualTo(field(1, "quorate.io") + field(2, "1"));
+        assertThat(rawCall(csiSocket(), "csi.v1.Identity/GetPluginInfo", ""))
+                .isEqualTo(field(1, "quorate.io") + field(2, "1"));
         assertThat(rawCall(csiSocket(), "csi.v1.Node/NodeGetInfo", "")).isEqualTo(field(1, "w1"));
         assertThat(List.of("Identity/GetPluginCapabilities", "Identity/Probe", "Node/NodeGetCapabilities"))
                 .allSatisfy(method -> assertThat(rawCall(csiSocket(), "csi.v1." + method, "")).isEmpty());
 
         // The kubelet also sends fields that the trimmed .proto omits, such as volume_id (1) and volume_capability (5).
-        assertThat(rawCall(csiSocket(), "csi.v1.Node/NodePublishVolume", field(1, "csi-1") + field(4, volume().toString())
-                + field(5, field(2, "")) + field(8, field(1, POD_UID_KEY) + field(2, POD_UID)))).isEmpty();
+        assertThat(
+                rawCall(csiSocket(), "csi.v1.Node/NodePublishVolume", field(1, "csi-1") + field(4, volume().toString())
+                        + field(5, field(2, "")) + field(8, field(1, POD_UID_KEY) + field(2, POD_UID))))
+                .isEmpty();
         assertThat(volume().resolve("epoch")).hasContent("7\n");
-        assertThat(rawCall(csiSocket(), "csi.v1.Node/NodeUnpublishVolume", field(1, "csi-1") + field(2, volume().toString())))
+        assertThat(rawCall(csiSocket(), "csi.v1.Node/NodeUnpublishVolume",
+                field(1, "csi-1") + field(2, volume().toString())))
                 .isEmpty();
         assertThat(volume()).doesNotExist();
     }

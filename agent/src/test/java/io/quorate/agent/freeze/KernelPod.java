@@ -30,7 +30,8 @@ public final class KernelPod implements TestPod {
     public KernelPod(Path mount, Path scratch) throws IOException {
         cgroupRoot = mount.resolve("quorate-test-" + uid);
         directory = Files.createDirectories(
-                cgroupRoot.resolve("kubepods-besteffort.slice/kubepods-besteffort-pod" + uid.replace('-', '_') + ".slice"));
+                cgroupRoot.resolve(
+                        "kubepods-besteffort.slice/kubepods-besteffort-pod" + uid.replace('-', '_') + ".slice"));
         output = scratch.resolve(uid + ".lines");
         writer = new ProcessBuilder("sh", "-c", "while :; do echo line; done").redirectOutput(output.toFile()).start();
         Files.writeString(directory.resolve("cgroup.procs"), Long.toString(writer.pid()), StandardOpenOption.WRITE);

@@ -81,7 +81,8 @@ class PodSupervisorTest {
     private void startAgent(int node, int port) throws IOException {
         var service = new VotingService(VoterStateStore.open(dir.resolve("w" + node), "w" + node), now::get,
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-        var supervisor = new PodSupervisor(service, new PermitStore(dir.resolve("permits-" + node), System.out::println),
+        var supervisor = new PodSupervisor(service,
+                new PermitStore(dir.resolve("permits-" + node), System.out::println),
                 new ReleasedPodStore(dir.resolve("released-" + node)), pod.cgroupRoot(), "boot-1",
                 now::get);
         if (node < voting.size()) {
@@ -271,7 +272,8 @@ class PodSupervisorTest {
         supervisors.getFirst().removeGroup(GROUP, true);
 
         assertThat(
-                new PermitStore(dir.resolve("permits-0"), System.out::println).readAll().get(pod.uid()).orElseThrow().revoked())
+                new PermitStore(dir.resolve("permits-0"), System.out::println).readAll().get(pod.uid()).orElseThrow()
+                        .revoked())
                 .isTrue();
     }
 
@@ -281,7 +283,8 @@ class PodSupervisorTest {
         startCluster();
         awaitAdmission(0);
         supervisors.getFirst().reconcile();
-        assertThat(supervisors.getFirst().startedPods().get(GROUP)).singleElement().returns(pod.uid(), PodSupervisor.StartedPod::uid)
+        assertThat(supervisors.getFirst().startedPods().get(GROUP)).singleElement()
+                .returns(pod.uid(), PodSupervisor.StartedPod::uid)
                 .returns(true, p -> p.permit().hasExpiry());
         var seal = new Assignment(GROUP, "shop/orders-db", KEY, peers(), 1, Optional.empty(), false, 1, Map.of(),
                 Set.of());
@@ -334,7 +337,8 @@ class PodSupervisorTest {
         startCluster();
         awaitAdmission(0);
         // The first node receives packets, but its own go to a socket that nobody reads.
-        var blackHoleAddress = (InetSocketAddress) blackHole.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+        var blackHoleAddress = (InetSocketAddress) blackHole
+                .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .getLocalAddress();
         var unreachable = new LinkedHashMap<>(peers());
         unreachable.replaceAll((_, _) -> blackHoleAddress);

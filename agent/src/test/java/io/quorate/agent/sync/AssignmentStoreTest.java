@@ -32,7 +32,8 @@ class AssignmentStoreTest {
             Optional.of(new VotingConfig(7, List.of(W1, W2, W3), LeaseTiming.of(Duration.ofSeconds(8)))), false, 0,
             Map.of(),
             Set.of("a", "b"));
-    private static final Assignment STANDBY = new Assignment("4a11", "shop/cart-db", "other", Map.of(W1, at("10.0.0.1")),
+    private static final Assignment STANDBY = new Assignment("4a11", "shop/cart-db", "other",
+            Map.of(W1, at("10.0.0.1")),
             3,
             Optional.empty(), false, 2, Map.of(), Set.of());
 
@@ -57,7 +58,8 @@ class AssignmentStoreTest {
         assertThat(store.pollChanges().updated()).containsExactlyInAnyOrder(ACTIVE, STANDBY);
         assertThat(store.pollChanges()).isEqualTo(new AssignmentStore.Changes(List.of(), Set.of()));
 
-        assertThat(new AssignmentStore(dir.resolve("duties")).pollChanges().updated()).containsExactlyInAnyOrder(ACTIVE, STANDBY);
+        assertThat(new AssignmentStore(dir.resolve("duties")).pollChanges().updated()).containsExactlyInAnyOrder(ACTIVE,
+                STANDBY);
     }
 
     @Test
@@ -66,7 +68,8 @@ class AssignmentStoreTest {
         Files.delete(dir.resolve("duties").resolve(STANDBY.groupUid()));
         assertThat(store.pollChanges().removed()).isEmpty();
 
-        var next = new Assignment(STANDBY.groupUid(), STANDBY.name(), STANDBY.key(), STANDBY.peers(), 4, Optional.empty(), false,
+        var next = new Assignment(STANDBY.groupUid(), STANDBY.name(), STANDBY.key(), STANDBY.peers(), 4,
+                Optional.empty(), false,
                 2,
                 Map.of(), Set.of());
         store.put(next);

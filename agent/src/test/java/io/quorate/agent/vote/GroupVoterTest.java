@@ -47,7 +47,8 @@ class GroupVoterTest {
     }
 
     private boolean grants(Member requester, long epoch) throws IOException {
-        return voter.respond(requester, new VoteMessage.Request(GROUP, 1, epoch, Duration.ofSeconds(10), true), Map.of())
+        return voter
+                .respond(requester, new VoteMessage.Request(GROUP, 1, epoch, Duration.ofSeconds(10), true), Map.of())
                 .orElseThrow().granted();
     }
 

@@ -44,13 +44,15 @@ class VotePacketCodecTest {
         var datagrams = codec.encode(new VotePacket(SENDER, 3, 4, Collections.nCopies(60, REQUEST)));
 
         assertThat(datagrams).hasSize(3).allSatisfy(d -> assertThat(d.remaining()).isLessThanOrEqualTo(1400));
-        assertThat(datagrams.stream().mapToInt(d -> codec.decode(d).orElseThrow().messages().size()).sum()).isEqualTo(60);
+        assertThat(datagrams.stream().mapToInt(d -> codec.decode(d).orElseThrow().messages().size()).sum())
+                .isEqualTo(60);
     }
 
     @Test
     void a_message_signed_with_the_wrong_key_is_dropped() {
         var wrongKey = codecWithKeys(Map.of(DB, "guessed", MQ, "other"));
-        var packet = wrongKey.encode(new VotePacket(SENDER, 3, 4, List.of(REQUEST, new VoteMessage.Release(MQ, 7)))).getFirst();
+        var packet = wrongKey.encode(new VotePacket(SENDER, 3, 4, List.of(REQUEST, new VoteMessage.Release(MQ, 7))))
+                .getFirst();
 
         assertThat(codec.decode(packet).orElseThrow().messages()).containsExactly(new VoteMessage.Release(MQ, 7));
     }

@@ -46,7 +46,8 @@ class VotingServiceTest {
         var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var channel = DatagramChannel.open().bind(loopback);
                 var service = new VotingService(VoterStateStore.open(dir, "w1"), now::get, loopback)) {
-            service.assign(new Assignment(GROUP, NAME, KEY, Map.of(REQUESTER, (InetSocketAddress) channel.getLocalAddress()), 1,
+            service.assign(new Assignment(GROUP, NAME, KEY,
+                    Map.of(REQUESTER, (InetSocketAddress) channel.getLocalAddress()), 1,
                     Optional.empty(), false, 0, Map.of(), Set.of()));
 
             var firstContact = exchange(channel, service, request(0));
@@ -64,7 +65,8 @@ class VotingServiceTest {
         var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var channel = DatagramChannel.open().bind(loopback);
                 var service = new VotingService(VoterStateStore.open(dir, "w1"), now::get, loopback)) {
-            service.assign(new Assignment(GROUP, NAME, KEY, Map.of(REQUESTER, (InetSocketAddress) channel.getLocalAddress()), 2,
+            service.assign(new Assignment(GROUP, NAME, KEY,
+                    Map.of(REQUESTER, (InetSocketAddress) channel.getLocalAddress()), 2,
                     Optional.empty(), false, 0, Map.of(), Set.of()));
 
             var nonce = exchange(channel, service, request(0)).nonce();
@@ -101,8 +103,10 @@ class VotingServiceTest {
     void a_free_vote_is_sealed_on_request() throws IOException {
         var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var service = new VotingService(VoterStateStore.open(dir, "w1"), now::get, loopback)) {
-            service.assign(new Assignment(GROUP, NAME, KEY, Map.of(), 1, Optional.empty(), false, 0, Map.of(), Set.of()));
-            service.assign(new Assignment(GROUP, NAME, KEY, Map.of(), 1, Optional.empty(), false, 1, Map.of(), Set.of()));
+            service.assign(
+                    new Assignment(GROUP, NAME, KEY, Map.of(), 1, Optional.empty(), false, 0, Map.of(), Set.of()));
+            service.assign(
+                    new Assignment(GROUP, NAME, KEY, Map.of(), 1, Optional.empty(), false, 1, Map.of(), Set.of()));
             service.sealEpochs();
 
             assertThat(service.sealedEpoch(GROUP)).isEqualTo(1);
@@ -113,8 +117,10 @@ class VotingServiceTest {
     void an_assignment_with_an_older_epoch_is_ignored() throws IOException {
         var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var service = new VotingService(VoterStateStore.open(dir, "w1"), now::get, loopback)) {
-            service.assign(new Assignment(GROUP, NAME, KEY, Map.of(), 2, Optional.empty(), false, 0, Map.of(), Set.of()));
-            service.assign(new Assignment(GROUP, NAME, KEY, Map.of(), 1, Optional.empty(), false, 0, Map.of(), Set.of()));
+            service.assign(
+                    new Assignment(GROUP, NAME, KEY, Map.of(), 2, Optional.empty(), false, 0, Map.of(), Set.of()));
+            service.assign(
+                    new Assignment(GROUP, NAME, KEY, Map.of(), 1, Optional.empty(), false, 0, Map.of(), Set.of()));
 
             assertThat(service.assignment(GROUP)).map(Assignment::epoch).contains(2L);
         }
@@ -132,5 +138,7 @@ class VotingServiceTest {
         return codec.decode(response.flip()).orElseThrow();
     }
 
-    private static boolean isGranted(VotePacket response) { return ((VoteMessage.Response) response.messages().getFirst()).granted(); }
+    private static boolean isGranted(VotePacket response) {
+        return ((VoteMessage.Response) response.messages().getFirst()).granted();
+    }
 }
