@@ -711,6 +711,7 @@
 - {rule: "agent: no permit is valid while the uptime is unreadable", file: agent/freeze/PodFreezer.java, find: 'as expired: " + e); return false;', replace: 'as expired: " + e); return true;'}
 - {rule: "agent: no check is skipped while the uptime is unreadable", file: agent/freeze/PodFreezer.java, find: "catch (RuntimeException _) { return false;", replace: "catch (RuntimeException _) { return true;"}
 - {rule: "agent: no check is skipped once a cached permit has expired", file: agent/freeze/PodFreezer.java, find: "permit.isValid(bootId, now)", replace: "true"}
+- {rule: "agent: no check is skipped for a cached permit from an earlier boot", file: agent/freeze/PodFreezer.java, find: "permit.isValid(bootId, now)", replace: "permit.isValid(permit.bootId(), now)"}
 - {rule: "agent: cached permits are refreshed every second", file: agent/freeze/PodFreezer.java, find: "REFRESH_INTERVAL = Duration.ofSeconds(1)", replace: "REFRESH_INTERVAL = Duration.ofSeconds(2)"}
 - {rule: "agent: a cgroup that was thawed externally is frozen again", file: agent/freeze/PodFreezer.java, find: "cgroup.freeze();", replace: "if (!frozenPods.contains(podUid)) { cgroup.freeze(); }"}
 - {rule: "agent: a cgroup is thawed only with a valid permit", file: agent/freeze/PodFreezer.java, find: "&& hasValidPermit(podUid)", replace: ""}

@@ -86,7 +86,7 @@ class PodFreezerTest {
 
     @Test
     void a_permit_from_an_earlier_boot_freezes_the_cgroup_even_after_an_external_thaw() throws Exception {
-        permits.put(pod.uid(), new Permit("3f0c", 7, "an earlier boot", Duration.ofDays(1), false));
+        permits.put(pod.uid(), new Permit("3f0c", 7, "boot-0", Duration.ofDays(1), false));
         freezer.freezeExpired();
         pod.assertFrozen();
 
