@@ -93,7 +93,8 @@ final class AgentRehearsal {
 
     private static Assignment assignment(Map<Member, InetSocketAddress> peers) {
         var config = new VotingConfig(1, List.copyOf(peers.keySet()), LeaseTiming.of(Duration.ofSeconds(8)));
-        return new Assignment(UUID.randomUUID().toString(), "shop/orders-db", "secret", peers, 1, Optional.of(config), false, 0,
+        return new Assignment(UUID.randomUUID().toString(), "shop/orders-db", "secret", peers, 1, Optional.of(config),
+                false, 0,
                 Map.of(), Set.of(POD_UID));
     }
 

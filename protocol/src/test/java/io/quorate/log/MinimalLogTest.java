@@ -30,7 +30,8 @@ class MinimalLogTest {
 
     @Test
     void an_invalid_level_is_reported_and_logging_continues() {
-        assertThat(logged(Map.of("QUORATE_LOG_LEVEL", "loud"))).startsWith("ERROR QUORATE_LOG_LEVEL=loud is not a log level")
+        assertThat(logged(Map.of("QUORATE_LOG_LEVEL", "loud")))
+                .startsWith("ERROR QUORATE_LOG_LEVEL=loud is not a log level")
                 .endsWith(logged(Map.of()));
     }
 }

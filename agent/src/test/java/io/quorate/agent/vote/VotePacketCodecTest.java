@@ -82,8 +82,10 @@ class VotePacketCodecTest {
     @Test
     void the_bytes_match_the_documented_layout() {
         var datagram = encode(REQUEST, new VoteMessage.Response(DB, -5, 8, false), new VoteMessage.Release(DB, 7));
+        var bytes = new byte[datagram.remaining()];
+        datagram.get(bytes);
 
-        assertThat(HexFormat.of().formatHex(datagram.array(), 0, datagram.limit())).isEqualTo("""
+        assertThat(HexFormat.of().formatHex(bytes)).isEqualTo("""
                 01 000000000000000b 0000000000000003 0000000000000004 02 7731
                 3f0c9a526a1e4c579a3e0f4d2a6b8c11 00 01 fffffffffffffffb 0000000000000007 0000000000002710
                 dcae2dbdba909336bab69430fb74a4a2

@@ -51,7 +51,8 @@ class NodeAgentTest {
      * Returns how often the agent on node 1 has refused to mount a pod's CSI volume because the group may not run yet.
      */
     private long refusedMounts() {
-        return story.node(1).said("agent").lines().filter(l -> l.contains("cannot start until its group is permitted to run")).count();
+        return story.node(1).said("agent").lines()
+                .filter(l -> l.contains("cannot start until its group is permitted to run")).count();
     }
 
     @BeforeEach

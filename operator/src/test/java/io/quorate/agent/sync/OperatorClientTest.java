@@ -102,14 +102,16 @@ class OperatorClientTest {
                     dir.resolve("token"), dir.resolve("ca.crt"), voting, pods,
                     new AssignmentStore(dir.resolve("duties")),
                     () -> {})) {
-                Awaitility.await("no error is reported").until(() -> !lastRequest.isEmpty() && !lastRequest.contains("trouble"));
+                Awaitility.await("no error is reported")
+                        .until(() -> !lastRequest.isEmpty() && !lastRequest.contains("trouble"));
 
                 response = NO_CHANGES.replace("\"groups\": []",
                         "\"groups\": [{\"schema\": 99, \"epoch\": 1, \"withdrawn\": false, \"sealed\": 0}]");
                 Awaitility.await("the error is reported").until(() -> lastRequest.contains("schema 99"));
 
                 response = NO_CHANGES;
-                Awaitility.await("the error is cleared").until(() -> !lastRequest.isEmpty() && !lastRequest.contains("trouble"));
+                Awaitility.await("the error is cleared")
+                        .until(() -> !lastRequest.isEmpty() && !lastRequest.contains("trouble"));
             }
         }
     }

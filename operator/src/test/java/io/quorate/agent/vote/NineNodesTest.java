@@ -33,7 +33,8 @@ class NineNodesTest {
     private static final Map<String, List<Integer>> GROUPS = Map.of("g220", List.of(202, 208, 214), "g222",
             List.of(204, 210, 216), "g224", List.of(206, 212, 218), "g226", List.of(208, 210, 212));
     /** The groups whose data each node stores, according to the patent's figure. */
-    private static final Map<Integer, Set<String>> EXPECTED_GROUPS = Map.of(202, Set.of("g220"), 204, Set.of("g222"), 206,
+    private static final Map<Integer, Set<String>> EXPECTED_GROUPS = Map.of(202, Set.of("g220"), 204, Set.of("g222"),
+            206,
             Set.of("g224"), 208, Set.of("g220", "g226"), 210, Set.of("g222", "g226"), 212, Set.of("g224", "g226"), 214,
             Set.of("g220"), 216, Set.of("g222"), 218, Set.of("g224"));
     private static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -82,10 +83,12 @@ class NineNodesTest {
     }
 
     /** Writes the node's assignments and the resulting voter state. */
-    private static void syncAndPersist(Path disk, FakeLeader leader, int node) throws IOException, InterruptedException {
+    private static void syncAndPersist(Path disk, FakeLeader leader, int node)
+            throws IOException, InterruptedException {
         try (var voting = new VotingService(VoterStateStore.open(disk, "n" + node), BootClock::uptime, LOOPBACK)) {
             var assignments = new AssignmentStore(disk.resolve("duties"));
-            for (var assignment : AgentSyncHandler.awaitResponse(leader, "n" + node, syncRequest(node), LOOPBACK, Duration.ZERO).assignments()) {
+            for (var assignment : AgentSyncHandler
+                    .awaitResponse(leader, "n" + node, syncRequest(node), LOOPBACK, Duration.ZERO).assignments()) {
                 assignments.put(assignment);
                 voting.assign(assignment);
             }
