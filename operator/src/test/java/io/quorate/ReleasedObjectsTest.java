@@ -16,30 +16,31 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Objects of the API as released versions wrote them: this one knows every field, and keeps it. */
+/** Checks that the current API classes keep every field of the objects that released versions wrote. */
 class ReleasedObjectsTest {
 
     static List<Path> situations() { return ReleasedSamples.situations(); }
 
     @ParameterizedTest
     @MethodSource("situations")
-    void what_is_read_is_all_there_was(Path situation) {
+    void every_field_of_spec_and_status_survives_deserialization(Path situation) {
         assertThat(Stream.of(ResourceGroup.class, Relocation.class, NodeFence.class, FencingMethod.class)
-                .flatMap(kind -> ReleasedSamples.objects(situation, kind.getSimpleName()).flatMap(o -> lost(o, kind))))
+                .flatMap(kind -> ReleasedSamples.objects(situation, kind.getSimpleName())
+                        .flatMap(o -> differences(o, kind))))
                 .isEmpty();
     }
 
-    private static Stream<String> lost(JsonNode object, Class<? extends HasMetadata> kind) {
+    private static Stream<String> differences(JsonNode object, Class<? extends HasMetadata> kind) {
         var read = ReleasedSamples.tree(Serialization.asJson(ReleasedSamples.read(object, kind)));
         return Stream.of("spec", "status").filter(object::has)
-                .flatMap(part -> lost(kind.getSimpleName() + "." + part, object.get(part), read.path(part)));
+                .flatMap(part -> differences(kind.getSimpleName() + "." + part, object.get(part), read.path(part)));
     }
 
-    private static Stream<String> lost(String path, JsonNode before, JsonNode now) {
-        if (before.isObject()) {
-            return before.propertyStream()
-                    .flatMap(f -> lost(path + "." + f.getKey(), f.getValue(), now.path(f.getKey())));
+    private static Stream<String> differences(String path, JsonNode released, JsonNode current) {
+        if (released.isObject()) {
+            return released.propertyStream()
+                    .flatMap(f -> differences(path + "." + f.getKey(), f.getValue(), current.path(f.getKey())));
         }
-        return before.equals(now) ? Stream.empty() : Stream.of(path + " was " + before + ", is " + now);
+        return released.equals(current) ? Stream.empty() : Stream.of(path + " was " + released + ", is " + current);
     }
 }

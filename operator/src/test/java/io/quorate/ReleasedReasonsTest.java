@@ -3,8 +3,8 @@ package io.quorate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.sampling.Checkout;
 import io.quorate.fixture.ReleasedSamples;
+import io.quorate.sampling.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,39 +18,40 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Alerts and scripts go by what released versions said in conditions: it is said today, too. */
+/** Checks that every released condition type and reason still exists, because alerts and scripts match on them. */
 class ReleasedReasonsTest {
 
     static List<Path> reasons() { return ReleasedSamples.files("reasons.yaml"); }
 
     @ParameterizedTest
     @MethodSource("reasons")
-    void a_group_has_each_condition_with_each_reason(Path file) {
-        var said = ReleasedSamples.files(Checkout.CORPUS, "**/then.yaml").map(ReleasedSamples::tree)
+    void each_released_group_condition_occurs_in_the_corpus(Path file) {
+        var current = ReleasedSamples.files(Checkout.CORPUS, "**/then.yaml").map(ReleasedSamples::tree)
                 .flatMap(then -> then.path("conditions").propertyStream())
                 .map(c -> c.getKey() + " " + String.join(" ", List.of(c.getValue().asText().split(" ")).subList(0, 2)))
                 .collect(Collectors.toSet());
 
         assertThat(conditions(ReleasedSamples.tree(file).get("ResourceGroup")).map(c -> String.join(" ", c.getFirst(),
-                c.get(1).toUpperCase(Locale.ROOT), c.get(2)))).isNotEmpty().filteredOn(reason -> !said.contains(reason))
+                c.get(1).toUpperCase(Locale.ROOT), c.get(2)))).isNotEmpty()
+                .filteredOn(reason -> !current.contains(reason))
                 .isEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("reasons")
-    void an_owner_has_each_reason(Path file) {
-        var said = ReleasedSamples.files(Checkout.CORPUS, "**/then.yaml").map(ReleasedSamples::tree)
+    void each_released_owner_reason_occurs_in_the_corpus(Path file) {
+        var current = ReleasedSamples.files(Checkout.CORPUS, "**/then.yaml").map(ReleasedSamples::tree)
                 .flatMap(then -> then.path("votes").valueStream())
                 .map(vote -> vote.asText().split(" ")[2]).collect(Collectors.toSet());
 
         assertThat(ReleasedSamples.tree(file).get("owners").valueStream().map(JsonNode::asText)).isNotEmpty()
-                .filteredOn(reason -> !said.contains(reason)).isEmpty();
+                .filteredOn(reason -> !current.contains(reason)).isEmpty();
     }
 
-    /** No corpus tells of these: it is seen that the words are there. */
+    /** The corpus does not cover these kinds, so this only checks that each word still occurs in the sources. */
     @ParameterizedTest
     @MethodSource("reasons")
-    void relocations_fences_and_methods_have_the_words(Path file) {
+    void each_released_relocation_fence_and_method_reason_occurs_in_the_sources(Path file) {
         var words = Checkout.sources().stream().flatMap(source -> words(source).stream())
                 .collect(Collectors.toSet());
 
@@ -60,11 +61,11 @@ class ReleasedReasonsTest {
                 .isEmpty();
     }
 
-    /** Type, answer and reason of each. */
+    /** Returns the type, status and reason of each condition of a kind. */
     private static Stream<List<String>> conditions(JsonNode kind) {
         return kind.propertyStream()
-                .flatMap(type -> type.getValue().propertyStream().flatMap(answer -> answer.getValue()
-                        .valueStream().map(reason -> List.of(type.getKey(), answer.getKey(), reason.asText()))));
+                .flatMap(type -> type.getValue().propertyStream().flatMap(status -> status.getValue()
+                        .valueStream().map(reason -> List.of(type.getKey(), status.getKey(), reason.asText()))));
     }
 
     private static Set<String> words(Path source) {

@@ -12,14 +12,16 @@ import io.quorate.port.client.KubernetesApi;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Records that released versions have written. What is written of them today is the same to the letter: those versions read
- * it after a rollback, and they are strict.
+ * Checks that the records of released versions are read completely and written back identically. Those versions parse records
+ * strictly, and they read what this version wrote after a rollback.
  */
 @EnableKubernetesMockClient(crud = true, https = false)
 class ReleasedRecordsTest {
@@ -35,46 +37,48 @@ class ReleasedRecordsTest {
 
     @ParameterizedTest
     @MethodSource("situations")
-    void a_group_record_is_read_whole_and_written_as_it_was(Path situation) {
+    void a_group_record_is_read_completely_and_written_identically(Path situation) {
         var records = new GroupRecords(new KubernetesApi(client, "quorate-system"), Clock.systemUTC());
-        assertThat(records(situation, "group")).isNotEmpty().allSatisfy(before -> {
+        assertThat(records(situation, "group")).isNotEmpty().allSatisfy(released -> {
             var group = new ResourceGroup();
-            group.getMetadata().setNamespace(before.getMetadata().getNamespace());
-            group.getMetadata().setName(before.getData().get("group"));
-            group.getMetadata().setUid(before.getData().get("groupUID"));
-            client.resource(before).create();
+            group.getMetadata().setNamespace(released.getMetadata().getNamespace());
+            group.getMetadata().setName(released.getData().get("group"));
+            group.getMetadata().setUid(released.getData().get("groupUID"));
+            client.resource(released).create();
 
             var read = records.read(group);
 
             assertThat(read.value()).isInstanceOfSatisfying(Recorded.Present.class, present -> {
-                assertThat(present.record().history()).filteredOn(d -> !d.from().isEmpty()).allSatisfy(
-                        d -> assertThat(d.left()).as("what follows from " + d.reason()).isPresent());
+                // A change of voters starts a new epoch on the same node, so it has no release reason.
+                assertThat(present.record().history()).filteredOn(d -> !d.from().isEmpty())
+                        .filteredOn(d -> !d.reason().equals("VotersChanged")).allSatisfy(
+                                d -> assertThat(d.left()).as("release reason " + d.reason()).isPresent());
                 records.write(group, read.version(), present.record(), false);
             });
-            assertSame(before);
+            assertUnchanged(released);
         });
     }
 
     @ParameterizedTest
     @MethodSource("situations")
-    void a_node_record_is_read_whole_and_written_as_it_was(Path situation) {
-        assertThat(records(situation, "node")).isNotEmpty().allSatisfy(before -> {
+    void a_node_record_is_read_completely_and_written_identically(Path situation) {
+        assertThat(records(situation, "node")).isNotEmpty().allSatisfy(released -> {
             var records = new NodeRecords(new KubernetesApi(client, "quorate-system"),
-                    before.getMetadata().getNamespace());
-            client.resource(before).create();
+                    released.getMetadata().getNamespace());
+            client.resource(released).create();
 
-            var read = records.read(before.getData().get("node"));
+            var read = records.read(released.getData().get("node"));
 
             records.write(read.version(), read.value().orElseThrow());
-            assertSame(before);
+            assertUnchanged(released);
         });
     }
 
     @Test
-    void the_cluster_record_goes_on_where_it_was() {
-        var before = situations().stream().flatMap(s -> records(s, "cluster").stream()).findFirst().orElseThrow();
-        client.resource(before).create();
-        var members = ReleasedSamples.tree(before.getData().get("members"));
+    void the_cluster_record_is_unchanged_when_the_nodes_are_unchanged() {
+        var released = situations().stream().flatMap(s -> records(s, "cluster").stream()).findFirst().orElseThrow();
+        client.resource(released).create();
+        var members = ReleasedSamples.tree(released.getData().get("members"));
         var down = new TreeSet<String>();
         members.get("down").forEach(n -> down.add(n.asText()));
         var nodes = new TreeSet<>(down);
@@ -82,17 +86,25 @@ class ReleasedRecordsTest {
             nodes.add("other-" + i);
         }
 
-        new ClusterRecords(new KubernetesApi(client, "quorate-system"), before.getMetadata().getNamespace(),
+        new ClusterRecords(new KubernetesApi(client, "quorate-system"), released.getMetadata().getNamespace(),
                 Clock.systemUTC()).write(nodes, down);
 
-        assertSame(before);
+        assertUnchanged(released);
     }
 
-    private void assertSame(ConfigMap before) {
-        var after = client.resource(before).get();
-        assertThat(after.getData()).isEqualTo(before.getData());
-        assertThat(after.getMetadata()).returns(before.getMetadata().getLabels(), m -> m.getLabels())
-                .returns(before.getMetadata().getFinalizers(), m -> m.getFinalizers())
-                .returns(before.getMetadata().getOwnerReferences(), m -> m.getOwnerReferences());
+    private void assertUnchanged(ConfigMap released) {
+        var stored = client.resource(released).get();
+        assertThat(stored.getData()).isEqualTo(released.getData());
+        assertThat(annotations(stored)).isEqualTo(annotations(released));
+        assertThat(stored.getMetadata()).returns(released.getMetadata().getLabels(), m -> m.getLabels())
+                .returns(released.getMetadata().getFinalizers(), m -> m.getFinalizers())
+                .returns(released.getMetadata().getOwnerReferences(), m -> m.getOwnerReferences());
+    }
+
+    /** Leaves out {@code quorate.io/rebuilt}, which only the write that rebuilds a record sets. */
+    private static Map<String, String> annotations(ConfigMap record) {
+        var annotations = new TreeMap<>(record.getMetadata().getAnnotations());
+        annotations.remove("quorate.io/rebuilt");
+        return annotations;
     }
 }

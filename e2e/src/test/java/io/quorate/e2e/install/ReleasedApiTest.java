@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.OnCluster;
@@ -20,12 +21,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What was written for released versions, and by them: the API server takes it today, and Helm makes the same of it. */
+/** Checks that the API server still accepts the objects of released versions, and that the chart still renders what it did. */
 @OnCluster
 class ReleasedApiTest {
 
     private static final Path RELEASED = Path.of("../operator/src/test/resources/released");
-    private static final Set<String> OF_THE_API = Set.of("ResourceGroup", "Relocation", "NodeFence", "FencingMethod");
+    private static final Set<String> QUORATE_KINDS = Set.of("ResourceGroup", "Relocation", "NodeFence",
+            "FencingMethod");
+    private static final String DASHBOARD = "quorate.json";
     private static final YAMLMapper YAML = new YAMLMapper();
 
     static List<Path> examples() throws IOException { return files("examples"); }
@@ -43,18 +46,18 @@ class ReleasedApiTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("examples")
-    void an_example_is_taken(Path file, ControlPlane plane) {
+    void a_released_example_is_accepted(Path file, ControlPlane plane) {
         assertThat(plane.kubectl("apply", "--dry-run=server", "-f", file.toString())).isNotBlank();
     }
 
-    /** Rules that look into an object are the API server's: what a schema says besides, the operator's tests compare. */
+    /** Covers the CEL validation rules, which only an API server evaluates. {@code ReleasedSchemasTest} compares the rest. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("situations")
-    void an_object_that_is_there_could_be_made_today(Path file, ControlPlane plane) throws IOException {
+    void a_released_object_can_still_be_created(Path file, ControlPlane plane) throws IOException {
         var list = YAML.readTree(file.toFile());
         var objects = (ArrayNode) list.get("items");
-        objects.removeIf(o -> !OF_THE_API.contains(o.get("kind").asText()));
-        objects.forEach(ReleasedApiTest::bare);
+        objects.removeIf(o -> !QUORATE_KINDS.contains(o.get("kind").asText()));
+        objects.forEach(ReleasedApiTest::stripServerFields);
         var manifest = Files.writeString(Files.createTempFile(plane.dir(), "released", ".yaml"),
                 YAML.writeValueAsString(list));
 
@@ -63,20 +66,21 @@ class ReleasedApiTest {
     }
 
     /**
-     * Rights, names and settings: what people have bound, or rely on, is still made. Policies may use other words, and how its
-     * Java is tuned is the operator's own matter.
+     * Users bind to or rely on the rendered permissions, names and settings, so all of them must remain. Message wording and
+     * JVM options may change.
      */
     @ParameterizedTest(name = "{0}")
     @MethodSource("charts")
-    void each_value_of_the_chart_does_what_it_did(Path rendered, ControlPlane plane) throws IOException {
-        var now = objects(HelmChart.template(plane, "--kube-version", "1.37.2", "-f",
+    void each_released_chart_value_has_the_same_effect(Path rendered, ControlPlane plane) throws IOException {
+        var current = objects(HelmChart.template(plane, "--kube-version", "1.37.2", "-f",
                 rendered.resolveSibling("every-value.yaml").toString()));
 
-        assertThat(objects(Files.readString(rendered))).isNotEmpty().allSatisfy((name, before) -> assertThat(
-                now.containsKey(name) ? lost("", before, now.get(name)) : Stream.of("all of it")).isEmpty());
+        assertThat(objects(Files.readString(rendered))).isNotEmpty().allSatisfy((name, released) -> assertThat(
+                current.containsKey(name) ? missing("", released, current.get(name)) : Stream.of("the whole object"))
+                .isEmpty());
     }
 
-    /** By kind, namespace and name. */
+    /** Returns the objects by kind, namespace and name, without the parts that may change between versions. */
     private static Map<String, JsonNode> objects(String manifests) throws IOException {
         var found = new TreeMap<String, JsonNode>();
         YAML.readerFor(JsonNode.class).<JsonNode>readValues(manifests).readAll().stream().filter(JsonNode::isObject)
@@ -84,6 +88,10 @@ class ReleasedApiTest {
                     ((ObjectNode) o.get("metadata")).remove("labels");
                     o.findParents("message")
                             .forEach(v -> ((ObjectNode) v).remove(List.of("message", "messageExpression")));
+                    if (o.at("/spec/template/metadata/labels") instanceof ObjectNode labels) {
+                        labels.remove(List.of("app.kubernetes.io/version", "helm.sh/chart"));
+                    }
+                    stripMonitoringTexts(o);
                     o.findValues("env").forEach(env -> ((ArrayNode) env)
                             .removeIf(v -> v.path("name").asText().equals("JAVA_TOOL_OPTIONS")));
                     found.put(o.get("kind").asText() + " " + o.at("/metadata/namespace").asText() + "/"
@@ -92,22 +100,36 @@ class ReleasedApiTest {
         return found;
     }
 
-    /** What is missing: a field, or an entry of a list, wherever in the list it is. */
-    private static Stream<String> lost(String path, JsonNode before, JsonNode now) {
-        if (before.isObject()) {
-            return before.propertyStream()
-                    .flatMap(f -> lost(path + "." + f.getKey(), f.getValue(), now.path(f.getKey())));
+    /** Removes the wording of alerts and dashboard panels, and the runbook headings that alerts link to. */
+    private static void stripMonitoringTexts(JsonNode object) {
+        for (var rule : object.findParents("alert")) {
+            var annotations = (ObjectNode) rule.get("annotations");
+            annotations.remove(List.of("summary", "description"));
+            annotations.put("runbook_url", annotations.path("runbook_url").asText().replaceFirst("#.*", ""));
         }
-        if (before.isArray()) {
-            return before.valueStream()
-                    .filter(e -> now.valueStream().noneMatch(n -> lost("", e, n).findAny().isEmpty()))
-                    .map(e -> path + ": " + e);
+        if (object.get("data") instanceof ObjectNode data && data.has(DASHBOARD)) {
+            var dashboard = Serialization.unmarshal(data.get(DASHBOARD).asText(), JsonNode.class);
+            dashboard.get("panels").forEach(panel -> ((ObjectNode) panel).remove(List.of("title", "description")));
+            data.set(DASHBOARD, dashboard);
         }
-        return before.equals(now) ? Stream.empty() : Stream.of(path + ": " + before);
     }
 
-    /** As somebody would write it down, without what the API server adds. */
-    private static void bare(JsonNode object) {
+    /** Returns the released fields and list entries that are missing or different. The order of a list is ignored. */
+    private static Stream<String> missing(String path, JsonNode released, JsonNode current) {
+        if (released.isObject()) {
+            return released.propertyStream()
+                    .flatMap(f -> missing(path + "." + f.getKey(), f.getValue(), current.path(f.getKey())));
+        }
+        if (released.isArray()) {
+            return released.valueStream()
+                    .filter(e -> current.valueStream().noneMatch(n -> missing("", e, n).findAny().isEmpty()))
+                    .map(e -> path + ": " + e);
+        }
+        return released.equals(current) ? Stream.empty() : Stream.of(path + ": " + released);
+    }
+
+    /** Removes what the API server adds, and moves the object to a namespace that exists. */
+    private static void stripServerFields(JsonNode object) {
         ((ObjectNode) object).remove("status");
         var metadata = (ObjectNode) object.get("metadata");
         metadata.remove(List.of("uid", "generation", "creationTimestamp", "deletionTimestamp",

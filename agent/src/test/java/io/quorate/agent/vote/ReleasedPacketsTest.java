@@ -1,0 +1,51 @@
+package io.quorate.agent.vote;
+
+import static io.quorate.agent.ReleasedAgentSamples.WORKER_2;
+import static io.quorate.agent.ReleasedAgentSamples.groupUid;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.quorate.agent.ReleasedAgentSamples;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Checks that this agent and a released one accept each other's signed vote packets, as a rolling update requires. */
+class ReleasedPacketsTest {
+
+    static List<Arguments> packets() {
+        var lock = Duration.ofSeconds(10);
+        var request = new VoteMessage.Request(groupUid(1), -5, 7, lock, true);
+        return List.of(arguments("request", List.of(request)),
+                arguments("pre-vote", List.of(new VoteMessage.Request(groupUid(1), 6, 7, lock, false))),
+                arguments("granted", List.of(new VoteMessage.Response(groupUid(1), -5, 7, true))),
+                arguments("denied", List.of(new VoteMessage.Response(groupUid(1), 6, 8, false))),
+                arguments("release", List.of(new VoteMessage.Release(groupUid(1), 7))),
+                arguments("two-groups", List.of(request, new VoteMessage.Release(groupUid(2), 9))));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("packets")
+    void a_packet_is_decoded_completely_and_encoded_identically(String name, List<VoteMessage> messages)
+            throws IOException {
+        var key = sample("key.txt").getBytes(StandardCharsets.UTF_8);
+        var codec = new VotePacketCodec(_ -> Optional.of(key));
+        var bytes = HexFormat.of().parseHex(sample(name + ".hex"));
+        var packet = new VotePacket(WORKER_2, 3, 4, messages);
+
+        assertThat(codec.decode(ByteBuffer.wrap(bytes))).contains(packet);
+        assertThat(codec.encode(packet)).containsExactly(ByteBuffer.wrap(bytes));
+    }
+
+    private static String sample(String name) throws IOException {
+        return Files.readString(ReleasedAgentSamples.DIRECTORY.resolve("packets").resolve(name)).strip();
+    }
+}
