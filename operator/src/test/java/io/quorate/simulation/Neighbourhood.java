@@ -76,6 +76,13 @@ final class Neighbourhood {
                 .filter(c -> c.strength() != Strength.Preferred).map(NeighbourSpec::group).toList();
     }
 
+    /** Whether another group must, or must not, be on the node of this one. */
+    boolean isPlacementTarget(String group) {
+        return world.server.groups.values().stream().map(g -> g.getSpec())
+                .anyMatch(s -> required(s, ConstraintsSpec::sameNode).contains(group)
+                        || required(s, ConstraintsSpec::differentNode).contains(group));
+    }
+
     /** Whether the groups that must share a node with this one have no node in common, or must also be kept apart. */
     boolean unsatisfiable(String group) {
         var together = new ArrayList<>(List.of(group));

@@ -7,6 +7,7 @@ import io.quorate.core.report.Report;
 import io.quorate.observe.node.Nodes;
 import io.quorate.record.GroupRecords;
 import io.quorate.record.NodeRecords;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ final class Recovery {
 
     private static final int ROUNDS = 100;
     private static final int QUIET = 3;
+    private static final int MOVE_ROUNDS = 4;
 
     private final World world;
     private final People people;
@@ -41,11 +43,7 @@ final class Recovery {
         var quiet = 0;
         for (var round = 0; round < ROUNDS && quiet < QUIET; round++) {
             var writes = world.judge.writes;
-            world.pass(6, List.of(operator), true);
-            List.copyOf(world.server.fences.keySet()).stream()
-                    .filter(operator.queue::isTriggered).forEach(operator::fence);
-            List.copyOf(world.server.groups.keySet()).forEach(this::settle);
-            world.judge.check();
+            round();
             if (world.server.groups.keySet().stream().allMatch(wellness::well) && world.falseFences.refuted()) {
                 operator.informers.resumeAll();
                 quiet = writes == world.judge.writes ? quiet + 1 : 0;
@@ -62,6 +60,35 @@ final class Recovery {
         Judge.hold(world.falseFences.refuted(),
                 () -> "6 (progress): a fence is believed, and the very boot is heard of");
         Judge.hold(quiet == QUIET, () -> "6 (progress): writes without end");
+        checkForLostTriggers();
+        moveBehindALateCache();
+    }
+
+    private void round() {
+        world.pass(6, List.of(operator), true);
+        List.copyOf(world.server.fences.keySet()).stream().filter(operator.queue::isTriggered).forEach(operator::fence);
+        List.copyOf(world.server.groups.keySet()).forEach(this::settle);
+        world.judge.check();
+    }
+
+    /**
+     * Moves a group that other groups depend on while the group cache is stalled. The other groups are idle by now, so only
+     * the cache's own event can trigger them. Random faults almost never produce this order of events.
+     */
+    private void moveBehindALateCache() {
+        var named = world.server.groups.keySet().stream().filter(world.neighbourhood::isPlacementTarget)
+                .filter(g -> world.judge.record(g).held().isPresent()).toList();
+        if (named.isEmpty()) {
+            return;
+        }
+        var group = named.get(world.random.nextInt(named.size()));
+        world.tell(() -> group + " is relocated while the group cache is stalled");
+        operator.informers.stall(SimulatedInformers.Kind.GROUPS, Duration.ofHours(1));
+        world.server.ask(group, null, world.judge.record(group).held().orElseThrow().node(), 3600);
+        for (var left = MOVE_ROUNDS; left > 0; left--) {
+            round();
+        }
+        operator.informers.resumeAll();
         checkForLostTriggers();
     }
 
