@@ -162,7 +162,8 @@ public final class QuorateOperator implements AutoCloseable {
     /** An informer that meets what it cannot read ends for good, and all else would look fine. */
     private void deaf(SharedIndexInformer<?> informer, Throwable why) {
         if (why != null) {
-            LOG.error("The informer {} has stopped, so the operator restarts its controllers: {}", informer, why.getMessage());
+            LOG.error("The informer {} has stopped, so the operator restarts its controllers: {}", informer,
+                    why.getMessage());
             ended.countDown();
         }
     }
@@ -253,7 +254,8 @@ public final class QuorateOperator implements AutoCloseable {
         storyteller.shutdown();
         try {
             if (!storyteller.awaitTermination(LAST_WORDS.toSeconds(), TimeUnit.SECONDS)) {
-                LOG.info("Dropping {} Kubernetes events that were not written before the shutdown", storyteller.shutdownNow().size());
+                LOG.info("Dropping {} Kubernetes events that were not written before the shutdown",
+                        storyteller.shutdownNow().size());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -93,7 +93,8 @@ class DocsTest {
     private static List<Path> pages() throws IOException {
         try (var docs = Files.list(ROOT.resolve("docs"))) {
             return Stream.concat(docs.filter(p -> p.toString().endsWith(".md")),
-                    Stream.of("README.md", "CONTRIBUTING.md", "KNOWN_ISSUES.md", "SECURITY.md", "charts/quorate/README.md",
+                    Stream.of("README.md", "CONTRIBUTING.md", "KNOWN_ISSUES.md", "SECURITY.md",
+                            "charts/quorate/README.md",
                             "examples/README.md",
                             "core/src/test/resources/corpus/README.md").map(ROOT::resolve))
                     .toList();

@@ -67,9 +67,11 @@ final class Invariants {
     private Surroundings voteless() {
         var now = state.surroundings();
         var said = now.testimony();
-        var free = new AgentObservations(said.newerEpoch(), said.guarded(), said.unguardedPods(), said.withdrawal(), said.votersOutdated(),
+        var free = new AgentObservations(said.newerEpoch(), said.guarded(), said.unguardedPods(), said.withdrawal(),
+                said.votersOutdated(),
                 said.isolatedNodes(), said.unavailableAgents(), said.allAgentsAvailable(), said.podHasAgentVolume(),
-                before.mandate().flatMap(VotingRecord::config), said.votesFreeFor(), said.sealRequested(), said.sealedConfig());
+                before.mandate().flatMap(VotingRecord::config), said.votesFreeFor(), said.sealRequested(),
+                said.sealedConfig());
         return new Surroundings(now.objects(), now.sufficient(), now.window(), now.others(), now.rivals(),
                 now.relocations(), free, now.shared(), now.wrong(), now.refusing());
     }

@@ -34,8 +34,9 @@ public record Sampler<C>(Class<?> test, Function<C, String> name, BiPredicate<C,
     /** The cases to run, in the given order, possibly none. Prints why they were selected, and how to repeat the selection. */
     public List<C> from(Collection<C> all) {
         if (Boolean.getBoolean("quorate.fixed")) {
-            throw new IllegalStateException(test.getSimpleName() + " samples its cases, but mvn verify must run the same"
-                    + " tests on every commit: give it the tag " + Tags.EXTENDED);
+            throw new IllegalStateException(
+                    test.getSimpleName() + " samples its cases, but mvn verify must run the same"
+                            + " tests on every commit: give it the tag " + Tags.EXTENDED);
         }
         var sample = Boolean.getBoolean("quorate.full")
                 ? new Sample<>(List.copyOf(all), test.getSimpleName() + " runs all " + all.size() + " cases")

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SamplerTest {
 
     private static final List<String> CASES = IntStream.range(0, 400).mapToObj(i -> "rule " + i).toList();
-    private static final Sampler<String> DRAW = new Sampler<>(SamplerTest.class, c -> c, (c, file) -> file.startsWith(c + "/"),
+    private static final Sampler<String> DRAW = new Sampler<>(SamplerTest.class, c -> c,
+            (c, file) -> file.startsWith(c + "/"),
             30);
 
     private static Change change(long number, String... files) {

@@ -58,7 +58,8 @@ public final class GroupReconciler implements Reconciler<ResourceGroup>, Cleaner
      * @param release takes the operator's finalizer off a group; the framework would write back all that is not kept
      * @param agents is told of each group that was looked at
      */
-    public GroupReconciler(GroupEvaluator looks, Actor actor, Reporter reporter, Events events, EventSources eventSources,
+    public GroupReconciler(GroupEvaluator looks, Actor actor, Reporter reporter, Events events,
+            EventSources eventSources,
             NodeFenceReconciler fences, Consumer<ResourceGroup> release, Optional<AgentRegistry> agents) {
         this.looks = looks;
         this.actor = actor;
@@ -101,7 +102,8 @@ public final class GroupReconciler implements Reconciler<ResourceGroup>, Cleaner
 
     /** One that would sleep for days is looked at as often as the others: not all that matters is watched. */
     private static Optional<Duration> again(Optional<Plan> plan) {
-        return plan.map(Plan::lookAgain).orElse(Optional.of(SOON)).filter(d -> d.compareTo(GroupEvaluator.RESYNC_INTERVAL) < 0);
+        return plan.map(Plan::lookAgain).orElse(Optional.of(SOON))
+                .filter(d -> d.compareTo(GroupEvaluator.RESYNC_INTERVAL) < 0);
     }
 
     /** The last plan, in which nothing was left to do; empty if there was more to do than fits in one go. */

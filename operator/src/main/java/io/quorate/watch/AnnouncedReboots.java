@@ -88,7 +88,8 @@ final class AnnouncedReboots implements AutoCloseable {
             informers.keySet().stream().filter(k -> !named.contains(k)).forEach(this::leave);
             named.forEach(this::listen);
         } catch (RuntimeException e) { // Whatever it was: a task that throws is not run again.
-            LOG.info("Cannot list the FencingMethods to find their remediation kinds; retrying within a minute: {}", e.getMessage());
+            LOG.info("Cannot list the FencingMethods to find their remediation kinds; retrying within a minute: {}",
+                    e.getMessage());
         }
     }
 

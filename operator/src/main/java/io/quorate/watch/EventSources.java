@@ -110,7 +110,9 @@ public final class EventSources implements AutoCloseable {
     }
 
     /** Enqueues the Relocations of a group when the group is deleted, because the group no longer updates them. */
-    public EventSource<?, Relocation> forRelocations() { return relocationQueue; }
+    public EventSource<?, Relocation> forRelocations() {
+        return relocationQueue;
+    }
 
     /**
      * Whether the caches that the triggers query can be used. Earlier events need no trigger, because JOSDK reconciles every
@@ -162,7 +164,9 @@ public final class EventSources implements AutoCloseable {
     }
 
     /** Adds a group to the work queue. */
-    public void enqueue(String namespace, String name) { groupQueue.propagateEvent(new ResourceID(name, namespace)); }
+    public void enqueue(String namespace, String name) {
+        groupQueue.propagateEvent(new ResourceID(name, namespace));
+    }
 
     /** Starts the informer for node records, which keeps the given cache up to date. */
     public void watchNodeRecords(SharedReads reads) {
@@ -199,7 +203,9 @@ public final class EventSources implements AutoCloseable {
     }
 
     /** The informer caches. They exist once the group controller is registered. */
-    public InformerCache cache() { return cache.get(); }
+    public InformerCache cache() {
+        return cache.get();
+    }
 
     /** All cached groups. */
     public List<ResourceGroup> groups() { return cache.get().groups().list().toList(); }
@@ -216,17 +222,23 @@ public final class EventSources implements AutoCloseable {
     }
 
     /** Whether the cache holds any Relocation for the group. */
-    public boolean hasRelocations(ResourceGroup group) { return !relocationsOf(group).isEmpty(); }
+    public boolean hasRelocations(ResourceGroup group) {
+        return !relocationsOf(group).isEmpty();
+    }
 
     private List<Relocation> relocationsOf(ResourceGroup group) {
         return relocations.get().byIndex(BY_GROUP, GroupDependencies.key(ResourceID.fromResource(group)));
     }
 
     /** The cached remediation object by which another controller or a user is about to reboot or power off the node. */
-    public Optional<String> remediation(String node) { return remediations.of(node); }
+    public Optional<String> remediation(String node) {
+        return remediations.of(node);
+    }
 
     /** The time since the API server was last probed, successfully or not; zero before the first probe. */
-    public Duration sinceLastProbe() { return probe.sinceLastAttempt(); }
+    public Duration sinceLastProbe() {
+        return probe.sinceLastAttempt();
+    }
 
     @Override
     public void close() {

@@ -143,7 +143,8 @@ class GroupEvaluatorTest {
         pod("db-0");
         informers.sync(client);
         assertThat(evaluate().orElseThrow().plan().steps()).isNotEmpty();
-        client.nodes().withName("w1").edit(n -> new NodeBuilder(n).editSpec().withUnschedulable(true).endSpec().build());
+        client.nodes().withName("w1")
+                .edit(n -> new NodeBuilder(n).editSpec().withUnschedulable(true).endSpec().build());
         nanoTime.addAndGet(Duration.ofMillis(500).toNanos());
 
         evaluator.discardUnfinishedPass("shop", "db");

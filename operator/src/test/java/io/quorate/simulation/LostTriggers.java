@@ -26,11 +26,13 @@ final class LostTriggers {
         }
         var before = status(group);
         operator.resync(group);
-        Judge.hold(!operator.hasPendingSteps(group), () -> "6 (progress): only the periodic reconciliation would do this for "
-                + group + ": " + operator.pending(group));
+        Judge.hold(!operator.hasPendingSteps(group),
+                () -> "6 (progress): only the periodic reconciliation would do this for "
+                        + group + ": " + operator.pending(group));
         var after = status(group);
         Judge.hold(before.equals(after) || readsUnwatchedInput(group),
-                () -> "6 (progress): only the periodic reconciliation updates the status of " + group + " from " + before
+                () -> "6 (progress): only the periodic reconciliation updates the status of " + group + " from "
+                        + before
                         + " to " + after);
     }
 

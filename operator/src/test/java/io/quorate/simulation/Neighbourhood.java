@@ -96,7 +96,8 @@ final class Neighbourhood {
         }
         return specs.stream().flatMap(s -> required(s, ConstraintsSpec::differentNode).stream())
                 .anyMatch(together::contains)
-                || specs.getFirst().nodes().stream().noneMatch(n -> specs.stream().allMatch(s -> s.nodes().contains(n)));
+                || specs.getFirst().nodes().stream()
+                        .noneMatch(n -> specs.stream().allMatch(s -> s.nodes().contains(n)));
     }
 
     /** Whether nobody keeps the group from this node, and all that it follows are there. */

@@ -54,7 +54,9 @@ final class NodeAgents {
     String leader() { return leader; }
 
     /** When the agents last synced with the operator; empty if they never have. */
-    Optional<Long> ledAt(String operator) { return Optional.ofNullable(ledAt.get(operator)); }
+    Optional<Long> ledAt(String operator) {
+        return Optional.ofNullable(ledAt.get(operator));
+    }
 
     /** Ends the long poll of each connected agent now, as its timeout would within 20 s. */
     void syncNow(SimulatedOperator operator) {
@@ -85,7 +87,9 @@ final class NodeAgents {
     }
 
     /** After an agent has synced, new pods get the agent volume. */
-    void onAgentSync() { world.server.waiting = !removing; }
+    void onAgentSync() {
+        world.server.waiting = !removing;
+    }
 
     /** Restarts pods that have the agent volume, and uninstalls the agents once no such pod is left. */
     private void continueRemoval() {
@@ -127,7 +131,8 @@ final class NodeAgents {
     private Optional<SimulatedOperator> electLeader(List<SimulatedOperator> operators) {
         var currentLeader = operators.stream().filter(o -> o.name.equals(leader)).findFirst();
         leaderAbsentSince = currentLeader.isPresent() ? Long.MAX_VALUE : Math.min(leaderAbsentSince, world.millis);
-        if (!operators.isEmpty() && (world.millis - leaderAbsentSince > LEADER_LEASE_MILLIS || random.nextInt(300) == 0)) {
+        if (!operators.isEmpty()
+                && (world.millis - leaderAbsentSince > LEADER_LEASE_MILLIS || random.nextInt(300) == 0)) {
             leader = operators.get(random.nextInt(operators.size())).name;
             world.tell(() -> "the agents now sync with operator " + leader);
         }

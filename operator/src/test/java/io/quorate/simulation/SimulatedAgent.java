@@ -100,9 +100,11 @@ final class SimulatedAgent {
         // While votes are withdrawn the agent sends pre-votes, to find out whether they could resume.
         if (assignment.config().isPresent() || assignment.withdrawn() && !assignment.pods().isEmpty()) {
             var requestId = network.nextRequestId();
-            update(group, s -> s.recordRequest(requestId, now())).nextRequest(disk.member, now()).map(q -> assignment.withdrawn()
-                    ? new VoteRequest(q.requester(), q.epoch(), q.lock(), false)
-                    : q).ifPresent(q -> broadcast(assignment, a -> a.onVoteRequest(group, requestId, q)));
+            update(group, s -> s.recordRequest(requestId, now())).nextRequest(disk.member, now())
+                    .map(q -> assignment.withdrawn()
+                            ? new VoteRequest(q.requester(), q.epoch(), q.lock(), false)
+                            : q)
+                    .ifPresent(q -> broadcast(assignment, a -> a.onVoteRequest(group, requestId, q)));
         } else if (releasingUntil.containsKey(group)) {
             participant(group).holder().map(h -> h.config().epoch())
                     .ifPresent(epoch -> broadcast(assignment, a -> a.onRelease(group, disk.member, epoch)));
@@ -141,7 +143,8 @@ final class SimulatedAgent {
     /** Reports changes to the operator, and applies the assignments in its response. */
     void sync(SimulatedOperator next) {
         var report = report();
-        if (next != operator || !report.equals(lastRequest) || now().minus(lastSyncAt).compareTo(LONG_POLL_TIMEOUT) >= 0) {
+        if (next != operator || !report.equals(lastRequest)
+                || now().minus(lastSyncAt).compareTo(LONG_POLL_TIMEOUT) >= 0) {
             operator = next;
             lastRequest = report;
             lastSyncAt = now();
@@ -151,7 +154,8 @@ final class SimulatedAgent {
             }
         }
         try {
-            var response = AgentSyncHandler.awaitResponse(next.agents(), machine.node, report, machine.address, Duration.ZERO);
+            var response = AgentSyncHandler.awaitResponse(next.agents(), machine.node, report, machine.address,
+                    Duration.ZERO);
             knownVersion = response.version();
             for (var assignment : response.assignments()) {
                 if (!assignment.equals(disk.assignments.put(assignment.groupUid(), assignment))) {
@@ -211,7 +215,8 @@ final class SimulatedAgent {
         for (var assignment : assignments.values()) {
             var movedAway = assignment.config().isEmpty() && assignment.pods().isEmpty()
                     && machine.permitted().noneMatch(c -> c.permit.groupUid().equals(assignment.groupUid()));
-            participant(assignment.groupUid()).holder().filter(h -> movedAway && !h.released() && h.config().epoch() <= assignment.epoch())
+            participant(assignment.groupUid()).holder()
+                    .filter(h -> movedAway && !h.released() && h.config().epoch() <= assignment.epoch())
                     .ifPresent(h -> {
                         update(assignment.groupUid(), s -> s.release(assignment.epoch()));
                         releasingUntil.put(assignment.groupUid(), now().plus(h.config().timing().lock()));
@@ -220,12 +225,14 @@ final class SimulatedAgent {
     }
 
     private Optional<Permit> next(String pod, Permit permit) {
-        return Optional.ofNullable(assignments.get(permit.groupUid())).flatMap(d -> d.nextPermit(pod, permit, permit(d), now()));
+        return Optional.ofNullable(assignments.get(permit.groupUid()))
+                .flatMap(d -> d.nextPermit(pod, permit, permit(d), now()));
     }
 
     private SyncRequest report() {
         return new SyncRequest(disk.member.number(), machine.address.getAddress().getHostAddress(),
-                machine.address.getPort(), knownVersion, assignments.values().stream().map(this::report).toList(), null);
+                machine.address.getPort(), knownVersion, assignments.values().stream().map(this::report).toList(),
+                null);
     }
 
     private SyncRequest.GroupState report(Assignment assignment) {
@@ -233,10 +240,13 @@ final class SimulatedAgent {
         var holder = own.holder().filter(h -> !h.released());
         var active = holder.filter(_ -> !assignment.withdrawn());
         var epoch = assignment.config().map(VotingConfig::epoch).orElse(0L);
-        return new SyncRequest.GroupState(assignment.groupUid(), assignment.name(), assignment.latestEpoch(own.holder(), own.voter().vote().epoch()),
+        return new SyncRequest.GroupState(assignment.groupUid(), assignment.name(),
+                assignment.latestEpoch(own.holder(), own.voter().vote().epoch()),
                 active.map(h -> VotingConfigJson.of(h.config())).orElse(null),
-                active.filter(h -> now().compareTo(h.expiresAt()) < 0).isPresent(), podUids(assignment.groupUid(), epoch, true),
-                podUids(assignment.groupUid(), epoch, false), own.currentGrantee(now()).map(Member::node).orElse(""), own.sealedEpoch(),
+                active.filter(h -> now().compareTo(h.expiresAt()) < 0).isPresent(),
+                podUids(assignment.groupUid(), epoch, true),
+                podUids(assignment.groupUid(), epoch, false), own.currentGrantee(now()).map(Member::node).orElse(""),
+                own.sealedEpoch(),
                 holder.map(h -> h.reachesMajority(now())).orElse(null));
     }
 

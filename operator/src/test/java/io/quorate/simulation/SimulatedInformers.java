@@ -110,7 +110,9 @@ final class SimulatedInformers implements InformerCache {
     }
 
     /** Stalls a watch for a random time. */
-    void stall(Kind kind) { stall(kind, Duration.ofMillis(world.random.nextInt(MAX_STALL_MILLIS))); }
+    void stall(Kind kind) {
+        stall(kind, Duration.ofMillis(world.random.nextInt(MAX_STALL_MILLIS)));
+    }
 
     void stall(Kind kind, Duration duration) { stalledUntil.put(kind, world.millis + duration.toMillis()); }
 

@@ -244,7 +244,8 @@ final class SimulatedOperator {
         fences.waits(group, plan.report().fences());
         if (!decided.get().mode().isCached()) {
             plan.report().fences().stream()
-                    .filter(f -> decided.get().mode() == ReadMode.LIVE || informers.nodeFence(f).isPresent()).forEach(this::fence);
+                    .filter(f -> decided.get().mode() == ReadMode.LIVE || informers.nodeFence(f).isPresent())
+                    .forEach(this::fence);
         }
         return false;
     }

@@ -53,7 +53,9 @@ final class Wellness {
         var quorate = spec.nodes().stream().filter(this::on).count() >= Votes.needed(spec.quorum(), spec.nodes());
         if (quorate) {
             return active(group, report) || triesLater(group) || mayWait(group, spec)
-                    && (report.condition("Stalled").answer() != Answer.TRUE || report.condition("Stalled").reason().equals("Contradiction") && onlyConstraintsContradict(group)
+                    && (report.condition("Stalled").answer() != Answer.TRUE
+                            || report.condition("Stalled").reason().equals("Contradiction")
+                                    && onlyConstraintsContradict(group)
                             || asksForItsNode(report) || asksForAGroup(spec, report));
         }
         if (world.judge.record(group).held().isPresent()

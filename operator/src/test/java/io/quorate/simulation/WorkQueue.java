@@ -28,7 +28,9 @@ final class WorkQueue {
     void add(String name) { queued.add(name); }
 
     /** Takes an entry off the queue when its reconciliation begins. A later event adds it again. */
-    void remove(String name) { queued.remove(name); }
+    void remove(String name) {
+        queued.remove(name);
+    }
 
     /** Sets the timer after a reconciliation. */
     void schedule(String name, Optional<Duration> requeueAfter, Duration resync) {
@@ -47,5 +49,7 @@ final class WorkQueue {
     }
 
     /** Whether the last reconciliation asked for a requeue. */
-    boolean hasRequeue(String name) { return timers.containsKey(name) && timers.get(name).requested(); }
+    boolean hasRequeue(String name) {
+        return timers.containsKey(name) && timers.get(name).requested();
+    }
 }

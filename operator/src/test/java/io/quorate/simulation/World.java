@@ -161,7 +161,8 @@ final class World {
                 operator.informers.deliver(prompt);
                 operator.heartbeats.contact(operator.heartbeats.asking(), server.version());
                 for (var lease : server.leases.values()) {
-                    if (!operator.informers.isStalled(SimulatedInformers.Kind.LEASES) && (prompt || random.nextInt(10) < 8)) {
+                    if (!operator.informers.isStalled(SimulatedInformers.Kind.LEASES)
+                            && (prompt || random.nextInt(10) < 8)) {
                         operator.informers.leases.onLease(CacheEvent.added(lease));
                         var node = lease.getMetadata().getName();
                         operator.read(node, heard(node), millis);

@@ -35,7 +35,8 @@ class SoakTest {
     static List<Long> seeds() {
         var all = List.of(SEED);
         return System.getProperty("soak.minutes", System.getProperty("soak.seed")) == null
-                ? new Sampler<Long>(SoakTest.class, s -> "seed " + s, (s, file) -> Area.SOAK.contains(file) || Area.CONTROL_LOOP.contains(file), 1)
+                ? new Sampler<Long>(SoakTest.class, s -> "seed " + s,
+                        (s, file) -> Area.SOAK.contains(file) || Area.CONTROL_LOOP.contains(file), 1)
                         .from(all)
                 : all;
     }
