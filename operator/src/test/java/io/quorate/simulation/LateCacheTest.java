@@ -22,6 +22,10 @@ class LateCacheTest {
 
     @Test
     void a_group_follows_another_whose_move_reaches_the_cache_late() {
+        moveBehindStalledCache();
+    }
+
+    private void moveBehindStalledCache() {
         declare("db", null);
         declare("cache", new ConstraintsSpec(null, List.of(new NeighbourSpec("db", Strength.Required)), null));
         cluster.advance(40);
@@ -40,7 +44,7 @@ class LateCacheTest {
     /** Runs the schedule for {@code MutantsTest}, and returns its failure. */
     static Optional<String> noticed() {
         try {
-            new LateCacheTest().a_group_follows_another_whose_move_reaches_the_cache_late();
+            new LateCacheTest().moveBehindStalledCache();
             return Optional.empty();
         } catch (AssertionError e) {
             return Optional.of("pinned schedule: " + e.getMessage().strip());

@@ -1,8 +1,10 @@
 package io.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.sampling.Change;
+import io.quorate.sampling.Tags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,21 +17,29 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Random clusters, faults and orders of events: the invariants hold after each, and when the faults end all is well.
- * Each commit plays other schedules. {@code -Dschedules=1000000} plays that many, from seed {@code -Dfirst} on;
+ * {@code mvn verify} runs fixed seeds; {@code -Pextended} runs other seeds at each commit. {@code -Dschedules=1000000} plays that many, from seed {@code -Dfirst} on;
  * {@code -Dseed} tells the story of one.
  */
-@Tag("search")
+@Tag(Tags.SEARCH)
 class SimulationTest {
 
     private static final boolean FULL = Boolean.getBoolean("quorate.full");
     private static final int MOST = 20_000;
-    private static final int SCHEDULES = Integer.getInteger("schedules", FULL ? MOST / 2 : 500);
+    private static final int SCHEDULES = Integer.getInteger("schedules", FULL ? MOST / 2 : 450);
+    private static final int FIXED_SCHEDULES = 50;
     private static final int STRETCH = 200;
 
     /** By fault, in how many schedules it has occurred. */
     private final Map<Fault, Integer> occurred = new ConcurrentSkipListMap<>();
 
     @Test
+    void invariants_hold_in_a_fixed_set_of_schedules() {
+        assumeTrue(System.getProperty("seed") == null, "only one schedule was requested");
+        assertThat(allBroken(0, FIXED_SCHEDULES)).isEmpty();
+    }
+
+    @Test
+    @Tag(Tags.EXTENDED)
     void invariants_hold_under_random_faults_and_schedules() {
         var seed = Long.getLong("seed");
         if (seed != null) {

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.quorate.core.state.Heartbeat;
 import io.quorate.sampling.Change;
+import io.quorate.sampling.Tags;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * One node's Lease in many random orders of events: renewals, a watch that is late or silent, questions that are long on
  * their way, answers that overtake each other, an API server that is away. What is said of the node must be true.
  */
-@Tag("search")
+@Tag(Tags.SEARCH)
 class HeartbeatWorldsTest {
 
     private static final int WORLDS = Boolean.getBoolean("quorate.full") ? 100_000 : 5000;

@@ -2,11 +2,12 @@ package io.quorate.core.voting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.sampling.Tags;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("search")
+@Tag(Tags.SEARCH)
 class VotingSimulationTest {
 
     private static final long RUNS = Boolean.getBoolean("quorate.full") ? 2000 : 100;

@@ -2,12 +2,13 @@ package io.quorate.core.voting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.sampling.Tags;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that at most one of three nodes runs the group, in every interleaving that {@link VotingWorld} reaches. */
-@Tag("search")
+@Tag(Tags.SEARCH)
 class VotingWorldsTest {
 
     private static final boolean FULL = Boolean.getBoolean("quorate.full");
