@@ -1,6 +1,7 @@
 package io.quorate.core.report;
 
 import io.quorate.core.owners.Capacity;
+import io.quorate.core.owners.FlappingBackoff;
 import io.quorate.core.owners.Relocations;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.proof.Fencing;
@@ -51,6 +52,7 @@ public final class RequeueAfter {
         again.instances();
         again.objects();
         s.record().avoided().forEach(a -> again.at(a.until()));
+        s.list().forEach(n -> FlappingBackoff.of(s.state(), n, "").flatMap(Refusal::until).ifPresent(again::at));
         refusals.forEach(r -> r.until().ifPresent(again::at));
         Relocations.ruling(s.state()).ifPresent(r -> again.at(r.until()));
         if (again.wantsRoom(report, refusals)) {

@@ -40,6 +40,12 @@ class RequeueAfterTest {
     }
 
     @Test
+    void a_flapping_owner_is_reported_as_eligible_when_its_backoff_ends() {
+        assertThat(again(READY.formatted("", "") + "nodes: {n2: 'online, lost 3m and 2m and 1m ago'}"))
+                .contains(Duration.ofMinutes(4));
+    }
+
+    @Test
     void a_start_fails_at_its_deadline() {
         assertThat(again("""
                 group: {nodes: [n1, n2, n3], resources: [db within 65s]}
