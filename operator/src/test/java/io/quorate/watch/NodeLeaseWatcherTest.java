@@ -20,8 +20,26 @@ class NodeLeaseWatcherTest {
 
     private LongSupplier clock = () -> 0;
     private final List<String> changed = new ArrayList<>();
-    private final NodeLeaseWatcher watcher = new NodeLeaseWatcher(
-            new Heartbeats(() -> clock.getAsLong(), Duration.ofSeconds(20), Duration.ZERO), changed::add);
+    private final Heartbeats heartbeats = new Heartbeats(() -> clock.getAsLong(), Duration.ofSeconds(20),
+            Duration.ZERO);
+    private final NodeLeaseWatcher watcher = new NodeLeaseWatcher(heartbeats, changed::add);
+
+    /** The renewal contradicts the taint, which must be written to the node's record. */
+    @Test
+    void only_the_first_renewal_under_an_out_of_service_taint_is_reported() {
+        watcher.onLease(CacheEvent.added(LEASE));
+        assertThat(heartbeats.renewedUnderTaint("w1", true)).isFalse();
+
+        watcher.onLease(CacheEvent.updated(LEASE, renewal(2)));
+        watcher.onLease(CacheEvent.updated(renewal(2), renewal(3)));
+
+        assertThat(changed).containsExactly("w1");
+    }
+
+    private static Lease renewal(int version) {
+        return new LeaseBuilder(LEASE).editMetadata().withResourceVersion(Integer.toString(version)).endMetadata()
+                .editSpec().withRenewTime(LEASE.getSpec().getRenewTime().plusSeconds(version)).endSpec().build();
+    }
 
     @Test
     void a_deleted_lease_is_reported() {

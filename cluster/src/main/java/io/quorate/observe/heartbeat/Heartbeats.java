@@ -165,7 +165,10 @@ public final class Heartbeats {
         take(node, "", 0, USUAL.toNanos(), RenewIntervalEstimator.UNKNOWN, askedAt);
     }
 
-    /** The watch told of the Lease. Returns whether this is the first renewal seen since we can see. */
+    /**
+     * Records a Lease from the watch. Returns whether the renewal changes a plan: it is the first since the operator has
+     * reached the API server, or the first under an out-of-service taint.
+     */
     public synchronized boolean told(Lease lease) {
         var node = lease.getMetadata().getName();
         var before = beats.get(node);
@@ -175,7 +178,8 @@ public final class Heartbeats {
         }
         var proven = proven(before);
         take(lease, pace(before).withWatchEvent(written(lease)), nanoTime.getAsLong());
-        return !proven && proven(beats.get(node));
+        var contradictsTaint = before != null && before.renewed().equals(taintedAt.get(node));
+        return contradictsTaint || !proven && proven(beats.get(node));
     }
 
     /** The watch told that the Lease is gone. */
