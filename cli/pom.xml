@@ -22,6 +22,12 @@
       <artifactId>quorate-cluster</artifactId>
     </dependency>
     <dependency>
+      <!-- The client prefers it to Vert.x, which starts more slowly and makes the JVM print warnings. -->
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-httpclient-jdk</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,6 +40,7 @@ class AgentSyncHandlerTest {
 
     private final AgentRegistry registry = new AgentRegistry(uid -> "key",
             Optional.of(LeaseTiming.of(Duration.ofSeconds(8))));
+    private final List<String> enqueued = new CopyOnWriteArrayList<>();
     private final AgentSyncHandler.Leader leader = new AgentSyncHandler.Leader() {
         @Override
         public void onAgentSync(boolean agentStarted) {}
@@ -50,7 +52,7 @@ class AgentSyncHandlerTest {
         public boolean isDeleted(String name, String uid) { return name.equals("shop/gone") && uid.equals("gone-uid"); }
 
         @Override
-        public void enqueue(Declaration group) { throw new AssertionError(group.name()); }
+        public void enqueue(Declaration group) { enqueued.add(group.name()); }
     };
     private boolean isLeader = true;
     private HttpServer server;
@@ -88,6 +90,16 @@ class AgentSyncHandlerTest {
         assertThat(own.assignments()).singleElement().returns("group-uid", Assignment::groupUid);
 
         assertThat(SyncResponse.read(post("Bearer token of w9", REQUEST).body()).assignments()).isEmpty();
+    }
+
+    @Test
+    void a_running_group_is_enqueued_only_when_one_of_its_own_agents_starts_to_sync() throws Exception {
+        post("Bearer token of w9", REQUEST);
+        assertThat(enqueued).isEmpty();
+
+        post("Bearer token of w1", REQUEST);
+        post("Bearer token of w1", REQUEST);
+        assertThat(enqueued).containsExactly("orders-db");
     }
 
     /** A vote that is deleted too early could be granted twice. */

@@ -234,7 +234,7 @@ class BadInputTest {
         scene.awaitEvent("OwnerMissing");
         assertThat(scene.events()).filteredOn(e -> e.getReason().equals("OwnerMissing")).singleElement()
                 .returns("Warning", Event::getType)
-                .returns("spec.nodes lists nowhere, but the cluster has no such node", Event::getMessage);
+                .returns("spec.nodes lists nowhere, but the cluster has no such node; correct spec.nodes or add the node", Event::getMessage);
     }
 
     private enum Workloads {
@@ -261,11 +261,11 @@ class BadInputTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', value = {"TWO_REPLICAS | StatefulSet db: spec.replicas is 2 | set 1",
+    @CsvSource(delimiter = '|', value = {"TWO_REPLICAS | StatefulSet db: spec.replicas is 2 | set it to 1",
             "ROLLING | Deployment db: spec.strategy starts the new pod while the old one is still running | set it to"
                     + " Recreate",
             "TWO_WORKLOADS | several workloads carry the group's label | keep the label in only one pod template",
-            "SIDE_BY_SIDE | Job db: spec.parallelism is 2 | set 1"})
+            "SIDE_BY_SIDE | Job db: spec.parallelism is 2 | set it to 1"})
     void a_workload_of_the_wrong_shape_is_not_started(Workloads workload, String told, String remedy, Scene scene) {
         scene.create(GROUP, workload.manifest);
         scene.operator();
@@ -300,7 +300,7 @@ class BadInputTest {
 
         assertThat(scene.events()).filteredOn(e -> e.getReason().equals("GroupNotFound")).singleElement()
                 .satisfies(
-                        e -> assertThat(e.getMessage()).contains("ResourceGroup db does not exist", "create the"
+                        e -> assertThat(e.getMessage()).contains("there is no ResourceGroup db", "create the"
                                 + " group"));
         assertThat(scene.pod()).matches(Scene::gated);
         scene.create(GROUP);
