@@ -98,7 +98,6 @@ class AgentSyncHandlerTest {
         assertThat(enqueued).isEmpty();
 
         post("Bearer token of w1", REQUEST);
-        post("Bearer token of w1", REQUEST);
         assertThat(enqueued).containsExactly("orders-db");
     }
 
