@@ -63,6 +63,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <environmentVariables>
+            <!-- Trades memory for CPU time in the control plane, kubectl and Helm. -->
+            <GOGC>250</GOGC>
+          </environmentVariables>
           <systemPropertyVariables>
             <quorate.version>${project.version}</quorate.version>
             <java.util.logging.config.file>${project.basedir}/src/test/resources/logging.properties</java.util.logging.config.file>

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * One node's Lease in many random orders of events: renewals, a watch that is late or silent, questions that are long on
  * their way, answers that overtake each other, an API server that is away. What is said of the node must be true.
  */
-@Tag(Tags.SEARCH)
+@Tag(Tags.EXTENDED)
 class HeartbeatWorldsTest {
 
     private static final int WORLDS = Boolean.getBoolean("quorate.full") ? 100_000 : 5000;

@@ -14,6 +14,7 @@ import io.quorate.e2e.fixture.OperatorSetup;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.sampling.Area;
+import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Clock;
@@ -22,6 +23,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The operator ends between two of its writes; the next one goes on from what is there. */
@@ -167,6 +169,7 @@ class CrashTest {
     }
 
     @Test
+    @Tag(Tags.ALWAYS)
     void a_leader_that_is_told_to_end_does_and_gives_the_lead_back(Scene scene) {
         scene.create(OperatorSetup.LEADER_ELECTION_RBAC, GROUP, STATEFUL_SET);
         try (var leader = OperatorProcess.start(scene.plane(), Cluster.INSTALLED, OperatorSetup.environment(scene))) {

@@ -12,7 +12,9 @@ import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.process.CommandFailed;
 import io.quorate.observe.node.Fences;
+import io.quorate.sampling.Tags;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is wrong with fencing is said before the first node is lost, and what is wrongly said of a node is no evidence. */
@@ -66,6 +68,7 @@ class FencingMethodTest {
     }
 
     @Test
+    @Tag(Tags.EXTENDED)
     void a_job_that_ends_well_is_not_believed_while_that_boot_is_heard_of(Scene scene) {
         scene.create(FencingSteps.JOB_TEMPLATE, JOB);
         scene.active(STATEFUL_SET);

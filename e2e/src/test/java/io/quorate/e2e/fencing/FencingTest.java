@@ -17,6 +17,7 @@ import io.quorate.e2e.fixture.TestOperator;
 import io.quorate.e2e.kwok.KwokNode;
 import io.quorate.observe.node.Fences;
 import io.quorate.sampling.Area;
+import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FencingTest {
 
     @Test
+    @Tag(Tags.ALWAYS)
     void a_lost_node_is_switched_off_by_a_job_and_the_group_moves(Scene scene) {
         scene.create(FencingSteps.JOB_TEMPLATE,
                 FencingSteps.METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
@@ -227,6 +230,7 @@ class FencingTest {
     }
 
     @Test
+    @Tag(Tags.ALWAYS)
     void when_nothing_can_fence_the_node_a_person_is_asked_and_believed(Scene scene) throws Exception {
         scene.create(FencingSteps.JOB_TEMPLATE,
                 FencingSteps.METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
@@ -252,6 +256,7 @@ class FencingTest {
     }
 
     @Test
+    @Tag(Tags.ALWAYS)
     void nobody_speaks_for_others_or_writes_results(Scene scene) {
         var fence = """
                 apiVersion: quorate.io/v1alpha1

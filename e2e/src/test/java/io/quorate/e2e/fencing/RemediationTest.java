@@ -10,7 +10,9 @@ import io.quorate.e2e.fixture.RemediationSteps;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.kwok.KwokNode;
 import io.quorate.observe.node.Fences;
+import io.quorate.sampling.Tags;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes are lost, or about to be, and another operator is asked to switch them off, or does so by itself. */
@@ -84,6 +86,7 @@ class RemediationTest {
     }
 
     @Test
+    @Tag(Tags.EXTENDED)
     void what_was_deleted_after_a_remediation_needs_another_one(Scene scene) {
         RemediationSteps.createMethod(scene, "Never");
         var paused = List.of("web", "cache");

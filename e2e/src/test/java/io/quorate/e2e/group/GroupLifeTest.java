@@ -13,9 +13,11 @@ import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.fixture.TestOperator;
 import io.quorate.sampling.Area;
+import io.quorate.sampling.Tags;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How a workload comes under a group, and leaves it. */
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 class GroupLifeTest {
 
     @Test
+    @Tag(Tags.ALWAYS)
     void a_database_that_runs_already_is_adopted_without_a_restart(Scene scene) {
         scene.create(SampleWorkloads.UNGROUPED_STATEFUL_SET);
         scene.until("it runs", s -> Scene.ready(s.pod()));
@@ -80,6 +83,7 @@ class GroupLifeTest {
     }
 
     @Test
+    @Tag(Tags.ALWAYS)
     void a_database_comes_into_a_group_and_out_again_without_a_restart(Scene scene) {
         scene.create(SampleWorkloads.UNGROUPED_STATEFUL_SET, GROUP);
         scene.operator();
@@ -114,6 +118,7 @@ class GroupLifeTest {
     }
 
     @Test
+    @Tag(Tags.ALWAYS)
     void b4_what_runs_goes_on_when_its_group_is_deleted(Scene scene) {
         scene.active(STATEFUL_SET);
         var uid = scene.pod().getMetadata().getUid();
@@ -209,6 +214,7 @@ class GroupLifeTest {
     }
 
     @Test
+    @Tag(Tags.ALWAYS)
     void an_owner_taken_out_of_the_list_is_left_in_order(Scene scene) {
         scene.active(STATEFUL_SET);
 

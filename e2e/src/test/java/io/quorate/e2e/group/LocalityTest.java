@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.e2e.fixture.OnOwnCluster;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.fixture.TestOperator;
+import io.quorate.sampling.Tags;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * tests there would be more to count: a person's word about any node is answered by every operator.
  */
 @OnOwnCluster
+@Tag(Tags.EXTENDED)
 class LocalityTest {
 
     @Test

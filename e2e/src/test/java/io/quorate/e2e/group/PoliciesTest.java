@@ -7,15 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.v1alpha1.QuorumRule;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What a user declares is done, on a real API server. */
 @OnCluster
-@Sampled(affectedBy = Area.OPERATOR, limit = 4)
 class PoliciesTest {
 
     @Test

@@ -12,10 +12,11 @@ import io.quorate.e2e.fixture.Line;
 import io.quorate.e2e.fixture.Metrics;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.OperatorSetup;
-import io.quorate.e2e.fixture.Prometheus;
 import io.quorate.e2e.fixture.Prebuild;
+import io.quorate.e2e.fixture.Prometheus;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.process.Ports;
+import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,6 +79,7 @@ class AlertsTest {
     }
 
     @Test
+    @Tag(Tags.EXTENDED)
     void an_operator_that_cannot_reach_the_api_server_fires_alerts(Scene scene, @TempDir Path dir)
             throws IOException {
         var port = Ports.choose().api();
