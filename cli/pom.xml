@@ -56,7 +56,7 @@
         <artifactId>maven-toolchains-plugin</artifactId>
       </plugin>
       <plugin>
-        <!-- Libraries that were used before must not stay beside the new ones. -->
+        <!-- Removes the libraries of earlier builds. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>

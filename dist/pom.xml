@@ -14,7 +14,7 @@
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
-    <!-- All that the image has, which the Dockerfile copies. -->
+    <!-- The content of the image. The Dockerfile copies this directory. -->
     <image>${project.build.directory}/image</image>
     <root>${maven.multiModuleProjectDirectory}</root>
   </properties>
@@ -50,12 +50,12 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
         <configuration>
-          <!-- Else the runtime would be made with the jlink of the PATH where Maven runs on such a JDK itself. -->
+          <!-- Always select a toolchain. Otherwise, if Maven itself runs on a suitable JDK, the jlink on the PATH would be used. -->
           <useJdk>Never</useJdk>
         </configuration>
       </plugin>
       <plugin>
-        <!-- jlink writes into no folder that is there, and libraries of older versions must not stay. -->
+        <!-- jlink requires that its output directory does not exist, and outdated libraries must be removed. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
@@ -77,7 +77,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Its list of libraries has an order. That of a folder changes when it is copied, and the AOT cache would not fit. -->
+        <!-- The manifest fixes the class path's order. A directory's order changes when it is copied, which invalidates the AOT cache. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
@@ -93,7 +93,7 @@
         </configuration>
         <executions>
           <execution>
-            <!-- A program that looks for its classes in all libraries needs twice the memory. -->
+            <!-- With all libraries on its class path, the guard would need twice the memory. -->
             <id>guard</id>
             <phase>package</phase>
             <goals>
@@ -174,7 +174,7 @@
             <configuration>
               <target>
                 <copy file="${root}/LICENSE" todir="${image}"/>
-                <!-- The AOT cache fits only libraries of the age that they had when it was made; the archive gives them this one. -->
+                <!-- The AOT cache is valid only for the libraries' modification times at its creation. The archive sets this time. -->
                 <touch datetime="${project.build.outputTimestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX">
                   <fileset dir="${image}"/>
                 </touch>
@@ -243,7 +243,7 @@
                 <argument>-cp</argument>
                 <argument>${image}/quorate.jar</argument>
                 <argument>io.quorate.agent.AgentRehearsal</argument>
-                <!-- The agent, as the chart starts it: else the cache would not fit. -->
+                <!-- The agent's options must match those in the chart; otherwise the JVM rejects the cache. -->
                 <argument>${image}/runtime/bin/java</argument>
                 <argument>-XX:AOTCacheOutput=${image}/agent.aot</argument>
                 <argument>-Xlog:aot=error</argument>

@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Drives the training run for the agent's AOT cache. It plays two peers, a kubelet that starts a pod, and an operator. The agent runs in
+ * Drives the training run for the agent's AOT cache. It simulates two peers, a kubelet that starts a pod, and an operator. The agent runs in
  * a child process, so that the cache contains only the classes that an agent loads.
  */
 final class AgentRehearsal {

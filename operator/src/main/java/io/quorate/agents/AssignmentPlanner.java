@@ -107,7 +107,7 @@ public final class AssignmentPlanner {
     /** Returns the owners as members, or empty if one has no known agent or the group does not use votes. */
     private static Optional<List<Member>> voters(Declaration declared, GroupRecord record, Map<String, Agent> agents,
             Optional<VotingConfig> previous) {
-        // This operator may never have heard from the agent of a lost node. That node keeps its identity from earlier
+        // The agent of a lost node may never have synced with this operator. That node keeps its identity from earlier
         // configs.
         var members = new HashMap<String, Member>();
         Stream.concat(record.mandate().flatMap(VotingRecord::config).stream(), previous.stream())

@@ -61,7 +61,7 @@ record NodeRecordChange(String node, boolean stateChanged, List<Allocation> allo
                 .flatMap(NodeRecordChange::id);
     }
 
-    /** Empty for a key that is not {@code namespace/name}: the record may have been edited by hand. */
+    /** Empty for a key that is not {@code namespace/name}: the record may have been edited manually. */
     private static Stream<ResourceID> id(String key) {
         var parts = key.split("/", 2);
         return parts.length == 2 ? Stream.of(new ResourceID(parts[1], parts[0])) : Stream.empty();

@@ -153,7 +153,7 @@ class AgentRegistryTest {
         assertThat(assignmentsOf(1).assignments().get(GROUP).config()).isPresent();
     }
 
-    /** Otherwise the operator would hear from the voters only after the poll timeout of 20 s. */
+    /** Otherwise the voters would report to the operator only after the poll timeout of 20 s. */
     @Test
     void long_polls_of_the_voters_end_when_the_active_node_loses_contact() throws InterruptedException {
         Stream.of(1, 2, 3).forEach(this::sync);

@@ -42,7 +42,7 @@ public record Assignment(String groupUid, String name, String key, Map<Member, I
 
     /**
      * Merges a newer assignment into this one. Within an epoch, known peers are kept, because a newly started operator
-     * has not heard from every agent yet. A withdrawal is also kept, so that a former leader cannot undo it.
+     * has no report from some agents yet. A withdrawal is also kept, so that a former leader cannot undo it.
      */
     public Assignment updatedBy(Assignment next) {
         if (epoch != next.epoch) {

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The test plays the kubelet, over the plugin's Unix sockets. */
+/** The test acts as the kubelet, over the plugin's Unix sockets. */
 class CsiNodeServerTest {
 
     private static final String POD_UID = "8a7d";

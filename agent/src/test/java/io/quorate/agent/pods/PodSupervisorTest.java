@@ -336,7 +336,7 @@ class PodSupervisorTest {
     void the_next_owner_starts_only_after_the_previous_one_has_self_fenced() throws Exception {
         startCluster();
         awaitAdmission(0);
-        // The first node receives packets, but its own go to a socket that nobody reads.
+        // The first node receives packets, but its own go to a socket that is never read.
         var blackHoleAddress = (InetSocketAddress) blackHole
                 .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .getLocalAddress();

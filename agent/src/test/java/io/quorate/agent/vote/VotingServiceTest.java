@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The test plays a peer that requests votes over a loopback UDP socket. */
+/** The test acts as a peer that requests votes over a loopback UDP socket. */
 @Timeout(60)
 class VotingServiceTest {
 

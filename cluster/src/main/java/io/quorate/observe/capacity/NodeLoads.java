@@ -47,7 +47,7 @@ public final class NodeLoads {
     /**
      * Returns the loads on a node as of at most {@link #MAX_AGE} before the given time.
      *
-     * @param liveReadsSince when the group's current live pass began, or its last one if the group is in a cached pass
+     * @param liveReadsSince when the group's latest live pass began, or the age limit that a later resync has set
      */
     List<Load> of(String node, long liveReadsSince) {
         var now = nanoTime.getAsLong();

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Detects a paused or partitioned rollout that would bypass the scheduling gate. Such a workload creates its next pod from the
- * template of the current pod. If that pod was labelled by hand, the next pod has no group label, even if the workload's newest
+ * template of the current pod. If that pod was labelled manually, the next pod has no group label, even if the workload's newest
  * template has one.
  */
 final class HeldRollout {

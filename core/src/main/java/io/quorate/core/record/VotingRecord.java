@@ -9,7 +9,7 @@ import java.util.Set;
  * written only after the active node's agent has reported that it guards these pods. From then on, a seal of the config
  * proves that their cgroups are frozen.
  *
- * @param config empty if votes are withdrawn until the next epoch. Agents may already have been told so, and a seal
+ * @param config empty if votes are withdrawn until the next epoch. Agents may already have received that, and a seal
  *     then proves nothing
  * @param pods the UIDs of the guarded pods
  */

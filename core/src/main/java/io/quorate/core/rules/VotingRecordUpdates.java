@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /**
  * Keeps the {@link VotingRecord} in a group's record up to date with the pods that the active node's agent guards. A
- * withdrawal of votes is recorded before the agents are told, so that no operator still relies on self-fencing when it
+ * withdrawal of votes is recorded before the agents receive it, so that no operator still relies on self-fencing when it
  * ends. A withdrawal is final for its epoch.
  */
 final class VotingRecordUpdates {

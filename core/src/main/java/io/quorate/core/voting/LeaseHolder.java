@@ -30,7 +30,7 @@ public record LeaseHolder(VotingConfig config, boolean released, Map<Long, Durat
      */
     public record LastResponse(Duration requestedAt, long highestEpoch) {}
 
-    /** A peer counts as reachable for this long after it was last heard: three rounds of one second. */
+    /** A peer counts as reachable for this long after its last response: three rounds of one second. */
     static final Duration REACHABILITY_WINDOW = Duration.ofSeconds(3);
 
     public LeaseHolder {

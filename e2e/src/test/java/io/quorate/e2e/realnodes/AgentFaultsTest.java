@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whatever fails beside a node: its group runs on, or elsewhere, and never twice. Nothing can fence here. */
+/** Under each fault, the group keeps running or fails over, and never runs twice. No fencing method exists. */
 @Execution(ExecutionMode.CONCURRENT)
 @OnRealNodes
 @Sampled(affectedBy = Area.AGENT, limit = Sampled.ALL)
@@ -39,7 +39,7 @@ class AgentFaultsTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     static Path dir;
-    /** Ten minutes where there is time. */
+    /** The duration of the API server's outage. */
     private static final Duration AWAY = Boolean.getBoolean("quorate.full")
             ? Duration.ofMinutes(10)
             : Duration.ofMinutes(1);
@@ -48,26 +48,26 @@ class AgentFaultsTest {
     private NodesWithAgents nodes;
     private Story story;
 
-    /** What fails on the active node, while it reaches the others. */
+    /** A failure of processes on the active node, which does not affect its network. */
     enum Failure {
         AGENT_KILLED(n -> n.signal("KILL", AGENT)), GUARD_KILLED(n -> n.signal("KILL", GUARD)),
-        /** Until the kubelet has started them again, nobody could halt the instance. */
+        /** Nothing can freeze the pod's cgroup until the kubelet has restarted the agent or the guard. */
         BOTH_KILLED(n -> n.signal("KILL", "io.quorate.agent")),
-        /** It looks at each pod as if for the first time. */
+        /** A restarted kubelet treats every pod as new. */
         KUBELET_STARTED_ANEW(RealNode::startKubeletAnew),
-        /** The containers run on. */
+        /** The containers keep running. */
         CONTAINERD_STARTED_ANEW(RealNode::startContainerdAnew),
-        /** The one has to wait for the other. */
+        /** The agent stays down until the kubelet is back. */
         AGENT_AND_KUBELET_STARTED_ANEW(n -> {
             n.signal("KILL", AGENT);
             n.startKubeletAnew();
         }),
-        /** The agent alone can halt the instance, for as long as the kubelet does not reach the API server. */
+        /** Only the agent can freeze the pod's cgroup until the kubelet reaches the API server. */
         GUARD_AND_KUBELET_STARTED_ANEW(n -> {
             n.signal("KILL", GUARD);
             n.startKubeletAnew();
         }),
-        /** The kubelet learns of their end only once containerd is back. */
+        /** The kubelet notices that the agent and the guard have exited only once containerd is back. */
         BOTH_AND_CONTAINERD_STARTED_ANEW(n -> {
             n.signal("KILL", "io.quorate.agent");
             n.startContainerdAnew();
@@ -124,7 +124,7 @@ class AgentFaultsTest {
         story.awaitActiveByVotes(2);
     }
 
-    /** It may go on or leave, by how soon the next kubelet starts them again. */
+    /** The group may stay or fail over, depending on how soon the new kubelet restarts the agent and the guard. */
     @Test
     void a_group_runs_once_where_agent_guard_and_kubelet_die_together() {
         story.begins();
@@ -140,7 +140,7 @@ class AgentFaultsTest {
         story.goesOn();
     }
 
-    /** The same at the moment when its node is cut off: then only they could halt it. */
+    /** The failure occurs just as the node is cut off, when only its agent or guard can stop the instance. */
     @ParameterizedTest
     @EnumSource
     void a_group_leaves_a_node_on_which_more_than_the_network_fails(Failure failure) {
@@ -153,7 +153,7 @@ class AgentFaultsTest {
         story.awaitActiveByVotes(2);
     }
 
-    /** The guard halts what the agent does not look after. */
+    /** The guard freezes the pod's cgroup when the agent stops renewing the permit. */
     @Test
     void a_group_leaves_a_node_whose_agent_hangs() {
         var before = story.begins();
@@ -167,7 +167,7 @@ class AgentFaultsTest {
         story.until("nothing is left of it", () -> !story.node(1).keeps(before.uid()));
     }
 
-    /** Those that voted first are all gone then. */
+    /** Both of the other original voters are replaced by new members. */
     @Test
     void a_group_runs_on_while_the_others_are_installed_anew() {
         var before = story.begins();
@@ -185,7 +185,7 @@ class AgentFaultsTest {
         story.awaitActiveByVotes(2);
     }
 
-    /** The others have promised their votes to the node that it was: they may halt it until that has run out. */
+    /** The voters are locked to the node's previous member, so the cgroup may be frozen until their locks expire. */
     @Test
     void a_group_goes_on_after_its_own_node_has_lost_what_it_had_promised() {
         var before = story.begins();
@@ -216,7 +216,7 @@ class AgentFaultsTest {
         story.awaitActiveByVotes(2);
     }
 
-    /** Nobody can tell the nodes anything, nor a kubelet that starts anew: they go by what they hear of each other. */
+    /** Without the API server, the agents get no new assignments and rely on each other's votes alone. */
     @Test
     void a_group_runs_on_while_the_api_server_is_away_unless_its_node_loses_the_others() {
         var before = story.begins();
@@ -233,7 +233,7 @@ class AgentFaultsTest {
         story.awaitActiveByVotes(2);
     }
 
-    /** It is heard, and hears nobody. */
+    /** The node can send packets, but receives none. */
     @Test
     void a_group_leaves_a_node_that_hears_nobody() {
         story.begins();
@@ -247,7 +247,7 @@ class AgentFaultsTest {
         story.awaitActiveByVotes(2);
     }
 
-    /** It hears all, and nobody hears it. */
+    /** The node receives packets, but cannot send any. */
     @Test
     void a_group_leaves_a_node_that_nobody_hears() {
         story.begins();
@@ -261,7 +261,7 @@ class AgentFaultsTest {
         story.awaitActiveByVotes(2);
     }
 
-    /** It can't know for how long: until the others tell it, two instances write. */
+    /** While the node is paused, the group fails over. After it resumes, two instances may write briefly. */
     @Test
     void a_node_that_stood_still_halts_what_runs_elsewhere_by_now() {
         var before = story.begins();
@@ -276,7 +276,7 @@ class AgentFaultsTest {
         story.until("nothing is left of it", () -> !story.node(1).keeps(before.uid()));
     }
 
-    /** Nothing halts its instance in time, so it must not go by votes. */
+    /** A paused node cannot freeze the pod's cgroup in time, so this group must not fail over by votes. */
     @Test
     void a_group_that_asks_for_a_fence_never_runs_beside_what_stood_still() {
         var before = story.begins();
@@ -305,7 +305,7 @@ class AgentFaultsTest {
         story.hasGoneOn(before);
     }
 
-    /** It needs what that node has promised before, and nothing new. */
+    /** The node's vote is already persisted, so the group needs no further write to that disk. */
     @Test
     void a_group_runs_on_where_its_agent_has_a_full_disk_and_leaves_as_before() {
         story.node(1).separateAgentsDisk();
