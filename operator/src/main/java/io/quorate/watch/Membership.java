@@ -61,7 +61,9 @@ final class Membership {
             }
         }
         if (all.isEmpty()) {
-            return; // The first are still to be told of.
+            // The node informer has not finished starting, and may deliver no further event.
+            changed();
+            return;
         }
         if (!next.equals(labels)) {
             labels = next;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * The difference between two versions of a node's record. All groups of a node write to this record, and most writes
  * concern only a few of them.
  *
- * @param stateChanged whether anything but the lists of groups and allocations differs, or a version is absent or unreadable
+ * @param stateChanged whether the node's state differs, its fence marker was cleared, or a version is absent or unreadable
  * @param allocations the allocations that are in only one of the two versions
  * @param unlisted the keys of the groups that the record no longer lists
  */
@@ -30,12 +30,22 @@ record NodeRecordChange(String node, boolean stateChanged, List<Allocation> allo
                 event.after().flatMap(NodeRecords::parse));
         var allocations = Stream.concat(onlyIn(records.before(), records.after(), NodeRecord::allocations),
                 onlyIn(records.after(), records.before(), NodeRecord::allocations));
-        return new NodeRecordChange(node, records.changes(NodeRecordChange::state), allocations.toList(),
+        return new NodeRecordChange(node, records.changes(NodeRecordChange::state) || isFenceMarkerCleared(records),
+                allocations.toList(),
                 onlyIn(records.before(), records.after(), NodeRecord::groups).toList());
     }
 
+    /**
+     * Setting the marker triggers nothing, because the NodeFence that follows does. A group that ran in between would see no
+     * fence and clear the marker again.
+     */
+    private static boolean isFenceMarkerCleared(CacheEvent<NodeRecord> records) {
+        return records.changes(NodeRecord::fencedBoot)
+                && records.after().filter(r -> r.fencedBoot().isEmpty()).isPresent();
+    }
+
     private static NodeRecord state(NodeRecord r) {
-        return new NodeRecord(r.node(), r.nodeUid(), r.recovery(), r.bootId(), r.contradictedBoot(), r.fencedBoot(),
+        return new NodeRecord(r.node(), r.nodeUid(), r.recovery(), r.bootId(), r.contradictedBoot(), "",
                 r.since(), r.losses(), List.of(), List.of());
     }
 

@@ -197,6 +197,21 @@ class TriggersTest {
         assertThat(enqueued).containsExactlyInAnyOrder("a", "b");
     }
 
+    /** A group that sees no NodeFence clears the marker. If setting it woke that group, the two would alternate forever. */
+    @Test
+    void the_fence_marker_of_a_node_enqueues_its_groups_only_when_it_is_cleared() {
+        var marked = nodeRecord("up", "");
+        marked.getData().put("fencedBoot", "b1");
+
+        triggers.onNodeRecord(CacheEvent.updated(nodeRecord("up", ""), marked));
+        triggers.flushDeferred();
+        assertThat(enqueued).isEmpty();
+
+        triggers.onNodeRecord(CacheEvent.updated(marked, nodeRecord("up", "")));
+        triggers.flushDeferred();
+        assertThat(enqueued).containsExactlyInAnyOrder("a", "b");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {}           | []         | a c

@@ -27,12 +27,11 @@ import java.util.Optional;
 public final class RequeueAfter {
 
     /**
-     * Neither workloads nor node records are watched, and a watch may fall silent without an error: who waits for
-     * something looks for it.
+     * A watch may stall without an error, so a group that waits for something also polls.
      */
     private static final Duration WAITING = Duration.ofSeconds(15);
 
-    /** Neither are objects that a group waits for. */
+    /** Objects that a group waits for are not watched. */
     private static final Duration FOR_OBJECTS = Duration.ofSeconds(2);
 
     /** Nor are others' pods, which keep room that a group would move to. */
