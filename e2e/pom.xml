@@ -86,7 +86,22 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <excludedGroups>!root</excludedGroups>
+              <excludedGroups>!root | agent-faults</excludedGroups>
+              <skip>${quorate.fixed}</skip>
+              <systemPropertyVariables>
+                <junit.jupiter.execution.parallel.config.fixed.parallelism>${real.clusters}</junit.jupiter.execution.parallel.config.fixed.parallelism>
+                <junit.jupiter.execution.parallel.config.fixed.max-pool-size>${real.clusters}</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Also on their own: a restarted agent must be up within seconds, which fails while another cluster boots. -->
+            <id>agent-faults</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <excludedGroups>!agent-faults</excludedGroups>
               <skip>${quorate.fixed}</skip>
               <systemPropertyVariables>
                 <junit.jupiter.execution.parallel.config.fixed.parallelism>${real.clusters}</junit.jupiter.execution.parallel.config.fixed.parallelism>

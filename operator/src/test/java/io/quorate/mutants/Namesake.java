@@ -45,6 +45,6 @@ final class Namesake {
             throw new IllegalStateException(className + "Test says nothing");
         }
         return summary.getSummary().getFailures().stream().findFirst()
-                .map(f -> f.getTestIdentifier().getLegacyReportingName());
+                .map(f -> f.getTestIdentifier().getLegacyReportingName() + ": " + f.getException());
     }
 }

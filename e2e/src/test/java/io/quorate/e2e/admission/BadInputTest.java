@@ -234,7 +234,9 @@ class BadInputTest {
         scene.awaitEvent("OwnerMissing");
         assertThat(scene.events()).filteredOn(e -> e.getReason().equals("OwnerMissing")).singleElement()
                 .returns("Warning", Event::getType)
-                .returns("spec.nodes lists nowhere, but the cluster has no such node; correct spec.nodes or add the node", Event::getMessage);
+                .returns(
+                        "spec.nodes lists nowhere, but the cluster has no such node; correct spec.nodes or add the node",
+                        Event::getMessage);
     }
 
     private enum Workloads {

@@ -25,7 +25,9 @@ class PlacementTest {
         scene.awaitActive(2);
 
         assertThat(owner(scene, 1)).returns("NotSchedulable", OwnerStatus::reason).returns(
-                "The group's pods cannot be scheduled on " + scene.node(1).name() + " (taint dedicated=batch:NoSchedule is not tolerated).", OwnerStatus::message);
+                "The group's pods cannot be scheduled on " + scene.node(1).name()
+                        + " (taint dedicated=batch:NoSchedule is not tolerated).",
+                OwnerStatus::message);
         scene.kubectl("taint", "node", "$1", "dedicated-");
         scene.until("it could take over", s -> owner(s, 1).reason().equals("Eligible"));
     }

@@ -8,6 +8,7 @@ import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
+import io.quorate.e2e.fixture.realnode.RealCluster;
 import io.quorate.e2e.realnode.RealNode;
 import io.quorate.sampling.Area;
 import java.io.IOException;
@@ -75,8 +76,8 @@ class AgentCostTest {
             // A round takes about 40 s. During the first rounds, the JIT compiler is still active.
             for (var round = 1; round <= Integer.getInteger("rounds", 2); round++) {
                 var syncsBefore = nodes.cluster.questions();
-                var agent = new ResourceUsage("io.quorate.agent.Main");
-                var guard = new ResourceUsage("io.quorate.agent.Guard");
+                var agent = new ResourceUsage(nodes.cluster, "io.quorate.agent.Main");
+                var guard = new ResourceUsage(nodes.cluster, "io.quorate.agent.Guard");
                 Awaitility.await("each agent has synced with the operator again").atMost(Duration.ofMinutes(2))
                         .until(() -> nodes.cluster.questions() >= syncsBefore + 6);
                 System.out.printf("Round %d with %d groups. Agent: %s. Guard: %s.%n", round, GROUPS, agent, guard);
@@ -104,9 +105,20 @@ class AgentCostTest {
         private final long startNanos = System.nanoTime();
         private final Map<ProcessHandle, Duration> before;
 
-        private ResourceUsage(String mainClass) {
+        private ResourceUsage(RealCluster cluster, String mainClass) {
             this.mainClass = mainClass;
-            before = processes().collect(Collectors.toMap(p -> p, ResourceUsage::cpuTime));
+            before = processes().filter(p -> runsIn(cluster, p))
+                    .collect(Collectors.toMap(p -> p, ResourceUsage::cpuTime));
+        }
+
+        /** Other tests run agents on clusters of their own at the same time. */
+        private static boolean runsIn(RealCluster cluster, ProcessHandle process) {
+            try {
+                var cgroups = Files.readString(Path.of("/proc", String.valueOf(process.pid()), "cgroup"));
+                return IntStream.rangeClosed(1, 3).anyMatch(i -> cgroups.contains("/" + cluster.node(i).link() + "/"));
+            } catch (IOException _) {
+                return false; // The process has exited.
+            }
         }
 
         private static Duration cpuTime(ProcessHandle process) {

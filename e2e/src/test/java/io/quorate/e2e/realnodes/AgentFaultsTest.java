@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Under each fault, the group keeps running or fails over, and never runs twice. No fencing method exists. */
 @Execution(ExecutionMode.CONCURRENT)
 @OnRealNodes
+@Tag("agent-faults") // e2e/pom.xml runs this class in a JVM of its own.
 @Sampled(affectedBy = Area.AGENT, limit = Sampled.ALL)
 class AgentFaultsTest {
 
@@ -40,7 +42,7 @@ class AgentFaultsTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     static Path dir;
     /** The duration of the API server's outage. */
-    private static final Duration AWAY = Boolean.getBoolean("quorate.full")
+    private static final Duration OUTAGE = Boolean.getBoolean("quorate.full")
             ? Duration.ofMinutes(10)
             : Duration.ofMinutes(1);
 
@@ -54,29 +56,29 @@ class AgentFaultsTest {
         /** Nothing can freeze the pod's cgroup until the kubelet has restarted the agent or the guard. */
         BOTH_KILLED(n -> n.signal("KILL", "io.quorate.agent")),
         /** A restarted kubelet treats every pod as new. */
-        KUBELET_STARTED_ANEW(RealNode::startKubeletAnew),
+        KUBELET_RESTARTED(RealNode::startKubeletAnew),
         /** The containers keep running. */
-        CONTAINERD_STARTED_ANEW(RealNode::startContainerdAnew),
+        CONTAINERD_RESTARTED(RealNode::startContainerdAnew),
         /** The agent stays down until the kubelet is back. */
-        AGENT_AND_KUBELET_STARTED_ANEW(n -> {
+        AGENT_AND_KUBELET_RESTARTED(n -> {
             n.signal("KILL", AGENT);
             n.startKubeletAnew();
         }),
         /** Only the agent can freeze the pod's cgroup until the kubelet reaches the API server. */
-        GUARD_AND_KUBELET_STARTED_ANEW(n -> {
+        GUARD_AND_KUBELET_RESTARTED(n -> {
             n.signal("KILL", GUARD);
             n.startKubeletAnew();
         }),
         /** The kubelet notices that the agent and the guard have exited only once containerd is back. */
-        BOTH_AND_CONTAINERD_STARTED_ANEW(n -> {
+        BOTH_AND_CONTAINERD_RESTARTED(n -> {
             n.signal("KILL", "io.quorate.agent");
             n.startContainerdAnew();
         });
 
-        private final Consumer<RealNode> strikes;
+        private final Consumer<RealNode> inject;
 
-        Failure(Consumer<RealNode> strikes) {
-            this.strikes = strikes;
+        Failure(Consumer<RealNode> inject) {
+            this.inject = inject;
         }
     }
 
@@ -113,11 +115,11 @@ class AgentFaultsTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_group_survives_what_fails_beside_it_and_then_the_loss_of_its_node(Failure failure) {
+    void a_group_survives_a_component_failure_and_then_the_loss_of_its_node(Failure failure) {
         var before = story.begins();
         story.awaitVotes();
 
-        failure.strikes.accept(story.node(1));
+        failure.inject.accept(story.node(1));
         story.hasGoneOn(before);
         story.node(1).linkDown();
 
@@ -126,7 +128,7 @@ class AgentFaultsTest {
 
     /** The group may stay or fail over, depending on how soon the new kubelet restarts the agent and the guard. */
     @Test
-    void a_group_runs_once_where_agent_guard_and_kubelet_die_together() {
+    void a_group_has_one_instance_when_agent_guard_and_kubelet_die_together() {
         story.begins();
         story.awaitVotes();
 
@@ -134,8 +136,8 @@ class AgentFaultsTest {
         story.node(1).signal("KILL", "io.quorate.agent");
         story.node(1).startKubelet();
 
-        var struck = story.writes().last();
-        story.until("all votes of before have run out", () -> struck.until(story.writes().last()).toSeconds() > 20);
+        var atFailure = story.writes().last();
+        story.until("all earlier votes have expired", () -> atFailure.until(story.writes().last()).toSeconds() > 20);
         story.awaitVotes();
         story.goesOn();
     }
@@ -148,7 +150,7 @@ class AgentFaultsTest {
         story.awaitVotes();
 
         story.node(1).linkDown();
-        failure.strikes.accept(story.node(1));
+        failure.inject.accept(story.node(1));
 
         story.awaitActiveByVotes(2);
     }
@@ -164,19 +166,19 @@ class AgentFaultsTest {
 
         story.awaitActiveByVotes(2);
         story.node(1).signal("CONT", AGENT);
-        story.until("nothing is left of it", () -> !story.node(1).keeps(before.uid()));
+        story.until("the old pod's cgroup is removed", () -> !story.node(1).keeps(before.uid()));
     }
 
     /** Both of the other original voters are replaced by new members. */
     @Test
-    void a_group_runs_on_while_the_others_are_installed_anew() {
+    void a_group_keeps_running_while_the_other_nodes_are_reinstalled() {
         var before = story.begins();
         story.awaitVotes();
 
         for (var number : List.of(3, 2)) {
             var epoch = story.epoch();
             story.node(number).forget();
-            story.until("it has new voters", () -> story.epoch() > epoch);
+            story.until("the group has new voters", () -> story.epoch() > epoch);
             story.awaitVotes();
         }
         story.hasGoneOn(before);
@@ -187,21 +189,21 @@ class AgentFaultsTest {
 
     /** The voters are locked to the node's previous member, so the cgroup may be frozen until their locks expire. */
     @Test
-    void a_group_goes_on_after_its_own_node_has_lost_what_it_had_promised() {
+    void a_group_keeps_running_after_its_node_has_lost_its_voter_state() {
         var before = story.begins();
         story.awaitVotes();
         var epoch = story.epoch();
 
         story.node(1).forget();
 
-        story.until("it has new voters", () -> story.epoch() > epoch);
+        story.until("the group has new voters", () -> story.epoch() > epoch);
         story.awaitVotes();
         story.goesOn();
         assertThat(story.writes().last().uid()).isEqualTo(before.uid());
     }
 
     @Test
-    void a_group_whose_node_only_the_api_server_does_not_hear_runs_on_until_the_others_lose_it_too() {
+    void a_group_whose_node_loses_only_the_api_server_keeps_running_until_it_also_loses_its_peers() {
         var before = story.begins();
         story.awaitVotes();
 
@@ -218,13 +220,14 @@ class AgentFaultsTest {
 
     /** Without the API server, the agents get no new assignments and rely on each other's votes alone. */
     @Test
-    void a_group_runs_on_while_the_api_server_is_away_unless_its_node_loses_the_others() {
+    void a_group_keeps_running_while_the_api_server_is_down_unless_its_node_loses_its_peers() {
         var before = story.begins();
         story.awaitVotes();
 
         nodes.cluster.plane().stopApiServer();
         story.node(1).killKubelet();
-        story.until("it has run on for long", () -> before.until(story.writes().last()).compareTo(AWAY) > 0, AWAY);
+        story.until("the instance has run through the outage",
+                () -> before.until(story.writes().last()).compareTo(OUTAGE) > 0, OUTAGE);
         story.hasGoneOn(before);
         story.node(1).linkDown();
         story.awaitSilence();
@@ -235,7 +238,7 @@ class AgentFaultsTest {
 
     /** The node can send packets, but receives none. */
     @Test
-    void a_group_leaves_a_node_that_hears_nobody() {
+    void a_group_leaves_a_node_that_receives_no_packets() {
         story.begins();
         story.awaitVotes();
 
@@ -249,7 +252,7 @@ class AgentFaultsTest {
 
     /** The node receives packets, but cannot send any. */
     @Test
-    void a_group_leaves_a_node_that_nobody_hears() {
+    void a_group_leaves_a_node_whose_packets_are_all_lost() {
         story.begins();
         story.awaitVotes();
 
@@ -263,7 +266,7 @@ class AgentFaultsTest {
 
     /** While the node is paused, the group fails over. After it resumes, two instances may write briefly. */
     @Test
-    void a_node_that_stood_still_halts_what_runs_elsewhere_by_now() {
+    void a_resumed_node_kills_the_instance_of_a_group_that_has_failed_over() {
         var before = story.begins();
         story.awaitVotes();
 
@@ -273,12 +276,12 @@ class AgentFaultsTest {
         story.node(1).thaw();
         story.node(1).startKubeletAnew();
 
-        story.until("nothing is left of it", () -> !story.node(1).keeps(before.uid()));
+        story.until("the old pod's cgroup is removed", () -> !story.node(1).keeps(before.uid()));
     }
 
     /** A paused node cannot freeze the pod's cgroup in time, so this group must not fail over by votes. */
     @Test
-    void a_group_that_asks_for_a_fence_never_runs_beside_what_stood_still() {
+    void a_group_that_requires_a_fence_never_runs_beside_its_paused_instance() {
         var before = story.begins();
         story.awaitVotes();
         story.kubectl("patch", "resourcegroup", "db", "--type=merge", "-p",
@@ -294,12 +297,12 @@ class AgentFaultsTest {
     }
 
     @Test
-    void a_group_runs_on_where_nothing_more_fits_into_run() {
+    void a_group_keeps_running_when_the_permit_directory_is_full() {
         var before = story.begins();
         story.awaitVotes();
 
         story.node(1).fillRun();
-        story.until("the group says so", () -> story.kubectl("get", "resourcegroup", "db", "-o", OWNERS)
+        story.until("the status reports the full disk", () -> story.kubectl("get", "resourcegroup", "db", "-o", OWNERS)
                 .contains("cannot accept assignments (/run/quorate is full"));
 
         story.hasGoneOn(before);
@@ -307,13 +310,13 @@ class AgentFaultsTest {
 
     /** The node's vote is already persisted, so the group needs no further write to that disk. */
     @Test
-    void a_group_runs_on_where_its_agent_has_a_full_disk_and_leaves_as_before() {
+    void a_group_keeps_running_and_can_fail_over_when_its_agents_disk_is_full() {
         story.node(1).separateAgentsDisk();
         var before = story.begins();
         story.awaitVotes();
 
         story.node(1).fillAgentsDisk();
-        story.until("the group says so", () -> story.kubectl("get", "resourcegroup", "db", "-o", OWNERS)
+        story.until("the status reports the full disk", () -> story.kubectl("get", "resourcegroup", "db", "-o", OWNERS)
                 .contains("cannot accept assignments (/var/lib/quorate is full"));
         story.hasGoneOn(before);
         story.node(1).linkDown();

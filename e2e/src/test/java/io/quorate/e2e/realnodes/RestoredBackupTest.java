@@ -37,8 +37,12 @@ class RestoredBackupTest {
 
             nodes.cluster.restore(backup);
             // The kubelet of node 2 stays down, so it cannot stop the pod that the restored API server does not know.
-            story.node(1).startKubelet();
             story.node(3).startKubelet();
+            // The kubelet of node 1 creates a new container, which reads its epoch from the pod's annotation.
+            story.until("the pod has a new epoch", () -> Long
+                    .parseLong(
+                            story.instance().getMetadata().getAnnotations().get("quorate.io/epoch")) > after.epoch());
+            story.node(1).startKubelet();
 
             story.until("the group has a new epoch", () -> story.epoch() > after.epoch());
             story.awaitActive(1);
