@@ -513,7 +513,7 @@
 - {rule: who waits for a lost node and could start nowhere asks for a person, file: core/report/StalledCondition.java, find: ".or(() -> lost(s))", replace: ""}
 - {rule: what is stopped is made again before it could start elsewhere, file: core/owners/Situation.java, find: "pods.add(pod.madeAgain());", replace: ""}
 - {rule: what passes does not hide what lasts, file: core/rules/StartBlockers.java, find: "return Lists.find(all, Refusal::lasting).or(() -> all.stream().findFirst());", replace: "return all.stream().findFirst();"}
-- {rule: a taint does not hide what stays when it is gone, file: core/owners/Succession.java, find: "return Lists.find(bars, Refusal::lasting).or(() -> bars.stream().findFirst());", replace: "return bars.stream().findFirst();"}
+- {rule: a taint does not hide what stays when it is gone, file: core/owners/Succession.java, find: "Lists.find(bars, Refusal::lasting).or(() -> Optional.of(bars.getFirst()));", replace: "Optional.of(bars.getFirst());"}
 - {rule: a part that has nothing to run keeps none of the others, file: core/rules/StartBlockers.java, find: "return blocked.size() < first.size()", replace: "return blocked.isEmpty()"}
 - {rule: nobody is asked for a place that others will make, file: core/report/StalledCondition.java, find: "|| !endsByItself(s)", replace: ""}
 

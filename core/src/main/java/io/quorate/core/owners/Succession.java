@@ -84,7 +84,9 @@ public final class Succession {
         agentless(state, node).ifPresent(bar);
         Constraints.bar(state, node).ifPresent(bar);
         Capacity.bar(state, node, asked).ifPresent(bar);
-        return Lists.find(bars, Refusal::lasting).or(() -> bars.stream().findFirst());
+        return bars.isEmpty()
+                ? Optional.empty()
+                : Lists.find(bars, Refusal::lasting).or(() -> Optional.of(bars.getFirst()));
     }
 
     /** Why nothing may be started on an online node, claimed or not. */

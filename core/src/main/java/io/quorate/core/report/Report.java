@@ -75,7 +75,7 @@ public record Report(Optional<String> activeNode, long epoch, Quorum quorum, Lis
 
     /** The NodeFences that the group waits for. */
     public List<String> fences() {
-        return doubts.stream().flatMap(d -> d.fence().stream()).distinct().toList();
+        return doubts.isEmpty() ? List.of() : doubts.stream().flatMap(d -> d.fence().stream()).distinct().toList();
     }
 
     /** What lives is not told to be stopped, whatever the record says until it is written anew. */

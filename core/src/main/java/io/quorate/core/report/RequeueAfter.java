@@ -34,7 +34,7 @@ public final class RequeueAfter {
     /** Objects that a group waits for are not watched. */
     private static final Duration FOR_OBJECTS = Duration.ofSeconds(2);
 
-    /** Nor are others' pods, which keep room that a group would move to. */
+    /** Other pods, which use the capacity that a group would move to, are not watched either. */
     private static final Duration FOR_ROOM = Duration.ofMinutes(1);
 
     private final Situation s;
@@ -51,7 +51,12 @@ public final class RequeueAfter {
         again.instances();
         again.objects();
         s.record().avoided().forEach(a -> again.at(a.until()));
-        s.list().forEach(n -> FlappingBackoff.of(s.state(), n, "").flatMap(Refusal::until).ifPresent(again::at));
+        for (var node : s.list()) {
+            var backoff = FlappingBackoff.of(s.state(), node, "");
+            if (backoff.isPresent()) {
+                backoff.get().until().ifPresent(again::at);
+            }
+        }
         refusals.forEach(r -> r.until().ifPresent(again::at));
         Relocations.ruling(s.state()).ifPresent(r -> again.at(r.until()));
         if (again.wantsRoom(report, refusals)) {
