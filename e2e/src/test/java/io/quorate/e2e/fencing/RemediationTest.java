@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 class RemediationTest {
 
     @Test
+    @Tag(Tags.EXTENDED)
     void when_its_job_fails_another_operators_remediation_is_asked_for_and_taken_back_when_the_node_is_back(
             Scene scene) {
         scene.create(FencingSteps.JOB_TEMPLATE, FencingSteps.IPMI.replace("order: 10", "order: 5"));

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.sampling.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A new kernel for every node: each is drained and booted, one after the other. */
 @OnCluster
+@Tag(Tags.EXTENDED)
 class RollingRebootTest {
 
     @Test

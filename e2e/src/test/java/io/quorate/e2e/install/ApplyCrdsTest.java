@@ -9,12 +9,14 @@ import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.HelmHook;
 import io.quorate.e2e.fixture.OnOwnCluster;
 import io.quorate.e2e.process.CommandFailed;
+import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@code kubectl quorate apply-crds} with only the permissions of the chart's hook. */
@@ -52,6 +54,7 @@ class ApplyCrdsTest {
     }
 
     @Test
+    @Tag(Tags.EXTENDED)
     void a_newer_crd_is_left_unchanged(ControlPlane plane) {
         patchCrd(plane, "{\"op\":\"add\",\"path\":\"" + FIELD + "later\",\"value\":{\"type\":\"string\"}}");
         var newer = plane.kubectl("get", "crd", GROUPS, "-o", "yaml");
@@ -63,6 +66,7 @@ class ApplyCrdsTest {
     }
 
     @Test
+    @Tag(Tags.EXTENDED)
     void a_diverged_crd_is_rejected_before_any_crd_is_changed(ControlPlane plane) {
         patchCrd(plane, "{\"op\":\"move\",\"from\":\"" + FIELD + "priority\",\"path\":\"" + FIELD + "weight\"}");
         var before = plane.kubectl("get", "crds", "-o", "yaml");

@@ -14,6 +14,7 @@ import io.quorate.e2e.fixture.OnOwnCluster;
 import io.quorate.e2e.fixture.Right;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.fixture.TestOperator;
+import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,10 +25,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator whose namespace is the release's own, with all that it does: the chart grants that and no more. */
 @OnOwnCluster
+@Tag(Tags.EXTENDED)
 class RightsTest {
 
     /** By whom they are asked for instead. */
