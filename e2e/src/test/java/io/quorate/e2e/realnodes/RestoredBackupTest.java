@@ -37,14 +37,13 @@ class RestoredBackupTest {
 
             nodes.cluster.restore(backup);
             // The kubelet of node 2 stays down, so it cannot stop the pod that the restored API server does not know.
-            story.node(3).startKubelet();
-            // The kubelet of node 1 creates a new container, which reads its epoch from the pod's annotation.
-            story.until("the pod has a new epoch", () -> Long
-                    .parseLong(
-                            story.instance().getMetadata().getAnnotations().get("quorate.io/epoch")) > after.epoch());
             story.node(1).startKubelet();
+            story.node(3).startKubelet();
 
             story.until("the group has a new epoch", () -> story.epoch() > after.epoch());
+            story.until("the restored pod writes again", () -> story.writes().last().uid().equals(before.uid()));
+            // The kubelet may have created that container before it saw the pod's new epoch. The next one must have it.
+            story.node(1).signal("KILL", "write /shared/");
             story.awaitActive(1);
             assertThat(story.writes().turns()).as("the order of the writers")
                     .containsExactly(before.uid(), after.uid(), before.uid());
