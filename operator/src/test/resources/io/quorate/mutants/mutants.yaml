@@ -238,7 +238,7 @@
 - {rule: renewals that nobody could see give no more time, file: observe/heartbeat/Heartbeats.java, find: "? beat.pace().afterConnectionLoss()", replace: "? beat.pace()"}
 - {rule: a late renewal gives no more time, file: observe/heartbeat/RenewIntervalEstimator.java, find: ".sorted()", replace: ".sorted(java.util.Comparator.reverseOrder())"}
 - {rule: a kubelet that starts anew renews no more often for that, file: observe/heartbeat/RenewIntervalEstimator.java, find: ".skip(gaps.size() - MIN_SAMPLES)", replace: ""}
-- {rule: renewals that only a look finds give no more time, file: observe/heartbeat/Heartbeats.java, find: ".withLiveRead(written(lease))", replace: ".told(written(lease))"}
+- {rule: renewals that only a look finds give no more time, file: observe/heartbeat/Heartbeats.java, find: ".withLiveRead(written(lease))", replace: ".withWatchEvent(written(lease))"}
 - {rule: a Lease seen for the first time proves nothing, file: observe/heartbeat/Heartbeats.java, find: "!renewed.isEmpty() && isNew(version, now)", replace: "!renewed.isEmpty() && (before == null || isNew(version, now))"}
 - {rule: a renewal that may be old proves nothing, file: observe/heartbeat/Heartbeats.java, find: "m.revision() < version && now", replace: "now"}
 - {rule: a watch that is behind tells nothing, file: observe/heartbeat/Heartbeats.java, find: "|| version(lease) < before.version()", replace: ""}
