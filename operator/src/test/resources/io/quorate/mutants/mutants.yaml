@@ -84,7 +84,12 @@
 - {rule: a slip in the owner list stops nothing of a contradiction, file: core/rules/OwnerChange.java, find: " && !s.contradictory()", replace: ""}
 - {rule: a frozen group is left alone, file: core/owners/Situation.java, find: "declared().quorum().onLoss() == QuorumPolicy.OnLoss.SUSPEND ?", replace: "true ?"}
 - {rule: an earlier owner that may be there is waited for, file: core/owners/Startup.java, find: "s.state().standing(n) == NodeHealth.UNPROVEN", replace: "false"}
-- {rule: a failover waits for no earlier owner, file: core/owners/Startup.java, find: "next(s.record()) ? allOwners", replace: "true ? allOwners"}
+- {rule: a failover waits for no earlier owner, file: core/owners/Startup.java, find: "!why.moved() ||", replace: ""}
+- {rule: a planned move waits for an earlier owner, file: core/owners/Startup.java, find: "!why.moved() ||", replace: "true ||"}
+- {rule: a remediation waits for no earlier owner, file: core/owners/Startup.java, find: "|| why == ReleaseReason.Remediation", replace: ""}
+- {rule: the target of a Relocation waits for no earlier owner, file: core/owners/Startup.java, find: "|| requested", replace: ""}
+- {rule: a move does not wait for the node that it leaves, file: core/owners/Startup.java, find: "!n.equals(from)", replace: "true"}
+- {rule: an instance keeps running while its move waits for an earlier owner, file: core/rules/ClaimReview.java, find: ".or(() -> Startup.beforeMove(s, why))", replace: ""}
 - {rule: a group that starts at home starts nowhere else, file: core/owners/Startup.java, find: "!node.name().equals(declared.home())", replace: "false"}
 # Claims and epochs
 - {rule: an epoch is one more than the last, file: core/rules/Starting.java, find: "s.record().epoch() + 1", replace: "Math.max(1, s.record().epoch())"}

@@ -11,6 +11,7 @@ import io.quorate.core.state.ObservedNode;
 import io.quorate.core.step.Refusal;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /** Where and when a group starts that was not running. */
@@ -28,7 +29,23 @@ public final class Startup {
 
     /** Whether some owners are still waited for. */
     public static Optional<Refusal> settling(Situation s) {
-        return next(s.record()) ? allOwners(s).or(() -> earlierOwners(s)) : Optional.empty();
+        if (next(s.record())) {
+            return allOwners(s).or(() -> earlierOwners(s, s.list()));
+        }
+        return s.record().claim().flatMap(Claim::left).flatMap(why -> beforeMove(s, why));
+    }
+
+    /**
+     * Why a move for this reason waits for an earlier owner. A planned move keeps to the order of the owners, as a start does.
+     * A move off a node that has failed, or is about to be rebooted, takes the first owner that is known to be online.
+     */
+    public static Optional<Refusal> beforeMove(Situation s, ReleaseReason why) {
+        var requested = s.successor().filter(n -> Relocations.target(s.state(), n)).isPresent();
+        if (!why.moved() || why == ReleaseReason.Remediation || requested) {
+            return Optional.empty();
+        }
+        var from = s.record().claim().orElseThrow().node();
+        return earlierOwners(s, s.list().stream().filter(n -> !n.equals(from)).toList());
     }
 
     private static Optional<Refusal> allOwners(Situation s) {
@@ -50,8 +67,8 @@ public final class Startup {
      * Of an operator that has just come up, nodes are heard of one after the other: the order of the list must not be
      * that of the first renewals. How it is with a node is known once it has renewed, or is down.
      */
-    private static Optional<Refusal> earlierOwners(Situation s) {
-        var earlier = s.successor().stream().flatMap(first -> s.list().stream().takeWhile(n -> !n.equals(first)))
+    private static Optional<Refusal> earlierOwners(Situation s, List<String> owners) {
+        var earlier = s.successor().stream().flatMap(first -> owners.stream().takeWhile(n -> !n.equals(first)))
                 .filter(n -> s.state().standing(n) == NodeHealth.UNPROVEN).toList();
         return earlier.isEmpty()
                 ? Optional.empty()

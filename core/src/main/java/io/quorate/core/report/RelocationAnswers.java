@@ -57,7 +57,8 @@ public final class RelocationAnswers {
                                 + " and is not moved there again."
                                 + " Fix the cause, delete this Relocation, and create a new one.")
                         : Optional.empty())
-                .or(() -> StartBlockers.refusal(s).or(() -> ClaimReview.inTheWay(s)).map(Refusal::message))
+                .or(() -> StartBlockers.refusal(s).or(() -> ClaimReview.inTheWay(s))
+                        .or(() -> ClaimReview.refusal(s)).map(Refusal::message))
                 .orElse("The group is moving."));
     }
 

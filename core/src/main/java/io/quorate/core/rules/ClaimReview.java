@@ -3,6 +3,7 @@ package io.quorate.core.rules;
 import io.quorate.core.owners.Constraints;
 import io.quorate.core.owners.Relocations;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.owners.Startup;
 import io.quorate.core.owners.Succession;
 import io.quorate.core.owners.Unfit;
 import io.quorate.core.record.Claim;
@@ -134,7 +135,7 @@ public final class ClaimReview {
     public static Optional<Refusal> refusal(Situation s) {
         var node = s.record().held().map(Claim::node).filter(s::online);
         return node.flatMap(n -> WorkloadFailure.of(s, n)).flatMap(t -> t.stays(s).map(r -> move(t.reason(), r)))
-                .or(() -> node.flatMap(n -> due(s, n)).flatMap(why -> unplanned(s).map(r -> move(why, r))));
+                .or(() -> node.flatMap(n -> due(s, n)).flatMap(why -> unplanned(s, why).map(r -> move(why, r))));
     }
 
     /** The same, and why what keeps failing is not tried elsewhere. */
@@ -153,12 +154,13 @@ public final class ClaimReview {
     /** What is done for order's sake. */
     private static Optional<GroupRecord> planned(Situation s, Claim claim) {
         return due(s, claim.node()).or(() -> Failback.due(s, claim.node()))
-                .filter(why -> unplanned(s).isEmpty()).map(why -> release(s, why));
+                .filter(why -> unplanned(s, why).isEmpty()).map(why -> release(s, why));
     }
 
     /** Why nothing is done for order's sake: it may be that the spec is being changed, too. */
-    static Optional<Refusal> unplanned(Situation s) {
-        return underWay(s).or(() -> inTheWay(s)).or(() -> StartBlockers.undeclared(s));
+    static Optional<Refusal> unplanned(Situation s, ReleaseReason why) {
+        return underWay(s).or(() -> inTheWay(s)).or(() -> StartBlockers.undeclared(s))
+                .or(() -> Startup.beforeMove(s, why));
     }
 
     /** Something is being stopped already: before that is proven the group could start nowhere else. */

@@ -96,7 +96,7 @@ public final class Failback {
                 ? Optional.of(Refusal.of(what, "LessPreferred",
                         "The group would start on a different owner, which"
                                 + " satisfies more of the preferred constraints."))
-                : ClaimReview.unplanned(s).map(r -> r.to(what));
+                : ClaimReview.unplanned(s, ReleaseReason.Failback).map(r -> r.to(what));
     }
 
     /** Why not now; empty if nothing is in the way. */
