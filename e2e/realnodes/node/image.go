@@ -90,7 +90,13 @@ type entry struct {
 }
 
 func archive(entries ...entry) ([]byte, error) {
+	// Allocated once, because a buffer that grows copies a large image many times. Headers and padding fit into 2 KiB.
 	var out bytes.Buffer
+	size := 0
+	for _, e := range entries {
+		size += len(e.content) + 2048
+	}
+	out.Grow(size)
 	writer := tar.NewWriter(&out)
 	for _, e := range entries {
 		if err := writer.WriteHeader(&tar.Header{Name: e.name, Mode: e.mode, Size: int64(len(e.content))}); err != nil {
