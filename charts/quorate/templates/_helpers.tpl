@@ -141,7 +141,7 @@ imagePullSecrets: {{- toYaml . | nindent 0 }}
 {{- end }}
 
 {{/* The mounts needed to freeze a pod's cgroup: the permit files and the cgroup file system. */}}
-{{- define "quorate.brake" -}}
+{{- define "quorate.freezerMounts" -}}
 - {name: permits, mountPath: /run/quorate}
 - {name: control-groups, mountPath: /host/cgroup}
 {{- end }}

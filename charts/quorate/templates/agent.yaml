@@ -79,7 +79,7 @@ spec:
         - {name: home, mountPath: /var/lib/quorate}
         - {name: identity, mountPath: /var/run/secrets/quorate, readOnly: true}
         - {name: kubelet, mountPath: {{ $kubelet }}}
-        {{- include "quorate.brake" . | nindent 8 }}
+        {{- include "quorate.freezerMounts" . | nindent 8 }}
       - name: guard # freezes the cgroups of pods whose permit has expired, even if the agent hangs or crashes
         {{- include "quorate.image" . | nindent 8 }}
         securityContext: {{- $least | nindent 10 }}
@@ -100,7 +100,7 @@ spec:
         {{- include "quorate.lasts" . | nindent 8 }}
         resources: {{- toYaml $agent.guardResources | nindent 10 }}
         volumeMounts:
-        {{- include "quorate.brake" . | nindent 8 }}
+        {{- include "quorate.freezerMounts" . | nindent 8 }}
       volumes:
       - name: home # the node's votes must survive a reboot
         hostPath: {path: {{ $agent.folder }}, type: DirectoryOrCreate}

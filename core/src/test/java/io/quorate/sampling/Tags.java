@@ -15,5 +15,8 @@ public final class Tags {
     /** Needs root: runs in {@code -Pextended}. */
     public static final String ROOT = "root";
 
+    /** Kills agents on real nodes. {@code e2e/pom.xml} runs these tests after all others, in a JVM of their own. */
+    public static final String AGENT_FAULTS = "agent-faults";
+
     private Tags() {}
 }

@@ -1,5 +1,6 @@
 package io.quorate.agent.freeze;
 
+import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -8,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs {@link PodFreezerTest} with a real process, once for each cgroup version that this kernel has mounted. */
-@Tag("root")
+@Tag(Tags.ROOT)
 @ParameterizedClass(allowZeroInvocations = true)
 @MethodSource(KernelPod.MOUNTS)
 class PodFreezerKernelTest extends PodFreezerTest {

@@ -2,6 +2,7 @@ package io.quorate.agent.pods;
 
 import io.quorate.agent.freeze.KernelPod;
 import io.quorate.agent.freeze.TestPod;
+import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -10,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs {@link PodSupervisorTest} with a real process, once for each cgroup version that this kernel has mounted. */
-@Tag("root")
+@Tag(Tags.ROOT)
 @ParameterizedClass(allowZeroInvocations = true)
 @MethodSource(KernelPod.MOUNTS)
 class PodSupervisorKernelTest extends PodSupervisorTest {

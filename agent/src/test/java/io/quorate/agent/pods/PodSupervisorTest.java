@@ -251,7 +251,7 @@ class PodSupervisorTest {
         supervisors.getFirst().removeGroup(GROUP, true);
 
         var rebooted = new PodSupervisor(voting.getFirst(),
-                new PermitStore(dir.resolve("permits-anew"), System.out::println),
+                new PermitStore(dir.resolve("permits-after-reboot"), System.out::println),
                 new ReleasedPodStore(dir.resolve("released-0")), pod.cgroupRoot(), "boot-2", now::get);
         voting.getFirst().remove(GROUP);
 

@@ -29,7 +29,7 @@ class RemediationTest {
         scene.node(1).crash();
         FencingSteps.endJob(scene, "Failed");
         RemediationSteps.awaitRemediation(scene);
-        scene.until("it says that nobody looks after it",
+        scene.until("the NodeFence reports that no controller handles the remediation",
                 s -> FencingSteps.fence(s).flatMap(Fences::condition).orElseThrow()
                         .getMessage()
                         .contains("has no conditions yet; check that its remediation operator is running"));

@@ -10,6 +10,7 @@ import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.Story;
 import io.quorate.e2e.realnode.RealNode;
 import io.quorate.sampling.Area;
+import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Under each fault, the group keeps running or fails over, and never runs twice. No fencing method exists. */
 @Execution(ExecutionMode.CONCURRENT)
 @OnRealNodes
-@Tag("agent-faults") // e2e/pom.xml runs this class in a JVM of its own.
+@Tag(Tags.AGENT_FAULTS)
 @Sampled(affectedBy = Area.AGENT, limit = Sampled.ALL)
 class AgentFaultsTest {
 

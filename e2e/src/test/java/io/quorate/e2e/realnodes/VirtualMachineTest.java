@@ -63,7 +63,7 @@ class VirtualMachineTest {
 
     @Test
     void an_isolated_machine_freezes_the_cgroup_and_thaws_it_when_the_network_returns() {
-        try (var story = story("halted")) {
+        try (var story = story("frozen")) {
             var before = story.beginsByVotes();
 
             machine.linkDown();
