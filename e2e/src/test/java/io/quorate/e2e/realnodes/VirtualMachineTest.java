@@ -37,8 +37,6 @@ class VirtualMachineTest {
         nodes = new NodesWithAgents(dir, "unused");
         machine = nodes.cluster.machine(kernel);
         machine.boot(dir.resolve("image.tar"));
-        machine.awaitReady();
-        nodes.cluster.awaitAgents(4);
     }
 
     private static VirtualMachine kernel() {
@@ -57,7 +55,13 @@ class VirtualMachineTest {
         }
     }
 
+    /**
+     * Waits until the machine is eligible, or the group would start on the next node. Under emulation, its agent can need half
+     * a minute to reconnect after the previous test.
+     */
     private static Story story(String name) {
+        machine.awaitReady();
+        nodes.cluster.awaitAgents(4);
         return new Story(nodes.cluster, name, List.of(machine.name(), "n2", "n3"));
     }
 
