@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -33,6 +34,12 @@ class MutantsTest {
             whole("heartbeat worlds", "io.quorate.observe.heartbeat.HeartbeatWorldsTest"),
             whole("small worlds", "io.quorate.core.SmallWorldsTest"),
             whole("simulation", "io.quorate.simulation.SimulationTest"));
+
+    /**
+     * Runs the searches' parallel streams. A request to the mock API server needs a thread of the common pool, so it would time
+     * out while a search for another mutant occupied that pool, and its test would fail for no fault of its mutant.
+     */
+    private static final ForkJoinPool SEARCHES = new ForkJoinPool();
 
     private record Guard(String name, Watch watch) {}
 
@@ -91,7 +98,7 @@ class MutantsTest {
         }
     }
 
-    /** On threads of their own: what is tested needs those of the common pool, and would wait for them. */
+    /** Uses threads of its own, because the code under test needs the common pool. */
     private static <T, R> List<R> each(List<T> all, Function<T, R> function) throws InterruptedException {
         try (var threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
             return threads.invokeAll(all.stream().<Callable<R>>map(one -> () -> function.apply(one)).toList())
@@ -124,11 +131,14 @@ class MutantsTest {
         return new Guard(name, (classes, mutant) -> {
             var method = classes.loadClass(test).getDeclaredMethod("noticed");
             method.setAccessible(true);
-            try {
-                return (Optional<String>) method.invoke(null);
-            } catch (InvocationTargetException e) {
-                return Optional.of("throws " + e.getCause());
-            }
+            Callable<Optional<String>> search = () -> {
+                try {
+                    return (Optional<String>) method.invoke(null);
+                } catch (InvocationTargetException e) {
+                    return Optional.of("throws " + e.getCause());
+                }
+            };
+            return SEARCHES.submit(search).join();
         });
     }
 }
