@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -41,23 +40,10 @@ record NodeFiles(Path dir, NodePrograms programs, String podCidr) {
         }
     }
 
-    /**
-     * The containerd snapshotter to use. {@code native} works everywhere, but copies the whole image for each container, which
-     * takes seconds for Quorate's image. {@code overlayfs} needs the kernel's support and a suitable file system below it.
-     */
-    String snapshotter() {
-        try {
-            return Files.readString(Path.of("/proc/filesystems")).contains("\toverlay\n")
-                    && Set.of("ext4", "xfs", "btrfs").contains(Files.getFileStore(dir).type()) ? "overlayfs" : "native";
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     private void write(String name) throws IOException {
         Files.writeString(dir.resolve(name), template(name).replace("$DIR", dir.toString()).replace("$SOCKET", SOCKET)
                 .replace("$RUNC", programs.runc().toString()).replace("$IMAGE", RealNode.IMAGE)
-                .replace("$NODE", programs.node().toString()).replace("$SNAPSHOTTER", snapshotter())
+                .replace("$NODE", programs.node().toString())
                 .replace("$PLUGINS", programs.network().toString()).replace("$PODS", podCidr));
     }
 

@@ -262,8 +262,8 @@ public final class RealNode implements AutoCloseable {
 
     /** Has it an image, as if it had been pulled. */
     public void load(Path image) {
-        init.run(ctr(), "-a", SOCKET, "-n", "k8s.io", "images", "import", "--local", "--snapshotter",
-                files.snapshotter(), image.toString());
+        init.run(ctr(), "-a", SOCKET, "-n", "k8s.io", "images", "import", "--local", "--snapshotter", "native",
+                image.toString());
     }
 
     /** Whether its kernel still has processes, or room for them, of a pod. */

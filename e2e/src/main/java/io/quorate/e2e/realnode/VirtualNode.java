@@ -135,8 +135,7 @@ public final class VirtualNode implements AutoCloseable {
         try {
             Awaitility.await("containerd has created its socket").until(() -> Files.exists(socket));
             images.forEach(image -> run(programs.containerd().resolveSibling("ctr").toString(), "-a", socket.toString(),
-                    "-n", "k8s.io", "images", "import", "--local", "--snapshotter", files.snapshotter(),
-                    image.toString()));
+                    "-n", "k8s.io", "images", "import", "--local", "--snapshotter", "native", image.toString()));
         } finally {
             containerd.stop(Duration.ofSeconds(5));
         }

@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 @OnRealNodes
 @Tag(Prebuild.RELEASED_IMAGE)
 @Sampled(affectedBy = {Area.AGENT, Area.RECORDS}, limit = 1)
-@Order(1)
 class AgentUpgradeTest {
 
     private static final String CHART = "../charts/quorate";
