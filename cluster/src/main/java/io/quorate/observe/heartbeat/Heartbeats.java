@@ -265,13 +265,14 @@ public final class Heartbeats {
         }
         var down = silence.compareTo(down(beat)) >= 0;
         if (down) {
+            compare();
             var possible = slack(beat.pace().maxPlausibleInterval(Duration.ofNanos(beat.interval())));
             if (possible.compareTo(slack) > 0) {
                 // No more: a node that renews still less often would not stay Ready.
                 var most = slack.plus(delay);
-                return unproven(silence.minus(possible.compareTo(most) < 0 ? possible : most));
+                var withMostNodes = believedAfter(node).compareTo(down(beat)) > 0;
+                return unproven(silence.minus(withMostNodes || possible.compareTo(most) >= 0 ? most : possible));
             }
-            compare();
         }
         var believed = down ? believedAfter(node) : silence;
         return silence.compareTo(believed) < 0

@@ -586,6 +586,20 @@ class HeartbeatsTest {
         assertThat(silence.changed()).containsExactlyInAnyOrder("w1", "w2", "w3");
     }
 
+    /** After one long gap the node may be one that renews seldom. That must not shorten the wait that the others get. */
+    @Test
+    void a_node_with_an_uncertain_interval_is_not_lost_sooner_than_the_nodes_that_fell_silent_with_it() {
+        var nodes = new String[]{"w1", "w2", "w3", "w4", "w5"};
+        proven(nodes);
+        inContact(13);
+        Stream.of(nodes).forEach(n -> lease(n, 23));
+
+        inContact(79);
+        assertThat(look("w1")).isEqualTo(unproven(19));
+        inContact(1);
+        assertThat(look("w1")).isEqualTo(unproven(20));
+    }
+
     @Test
     void who_was_silent_before_stays_so() {
         proven("w1", "w2", "w3", "w4", "w5");
