@@ -239,6 +239,7 @@
 - {rule: what runs on a silent node is not called unready, file: core/rules/Unready.java, find: "&& s.state().node(instance.node()).heartbeat().heardWithin(s.state().downAfter())", replace: ""}
 - {rule: a node that renews less often is not lost between two renewals, file: observe/heartbeat/Heartbeats.java, find: "return more <= 0 ? Duration.ZERO :", replace: "return true ? Duration.ZERO :"}
 - {rule: a node that renews less often than its Lease says is not lost between two renewals, file: observe/heartbeat/RenewIntervalEstimator.java, find: "&& d.compareTo(MAX_INTERVAL) <= 0", replace: "&& false"}
+- {rule: an uncertain renewal interval does not shorten a mass silence, file: observe/heartbeat/Heartbeats.java, find: "withMostNodes ||", replace: ""}
 - {rule: as long as an operator knows few renewals of a node it does not believe that one is late, file: observe/heartbeat/Heartbeats.java, find: "possible.compareTo(slack) > 0", replace: "false"}
 - {rule: renewals that nobody could see give no more time, file: observe/heartbeat/Heartbeats.java, find: "? beat.pace().afterConnectionLoss()", replace: "? beat.pace()"}
 - {rule: a late renewal gives no more time, file: observe/heartbeat/RenewIntervalEstimator.java, find: ".sorted()", replace: ".sorted(java.util.Comparator.reverseOrder())"}
@@ -630,6 +631,7 @@
 - {rule: withdrawn votes are retried only if the peers are reachable, file: agents/AgentRegistry.java, find: "active.filter(SyncRequest.GroupState::reachesMajority).isPresent()", replace: "true"}
 - {rule: a group whose spec no longer allows votes gets a new epoch, file: agents/AgentRegistry.java, find: "!AssignmentPlanner.usesVotes(g.declared(), record)", replace: "false"}
 - {rule: a new epoch for the voters begins only if they are outdated, file: core/rules/NewVoters.java, find: "s.state().surroundings().testimony().votersOutdated() &&", replace: ""}
+- {rule: the voters do not change while an admitted pod is gated, file: core/rules/NewVoters.java, find: "&& !hasGatedInstance(s)", replace: ""}
 - {rule: no new epoch begins while its pod stops, file: core/rules/NewVoters.java, find: "&& ClaimReview.underWay(s).isEmpty()", replace: ""}
 - {rule: a node keeps its vote until there is a higher epoch, file: agents/AgentSyncHandler.java, find: "orElse(0) > g.epoch()", replace: "orElse(0) >= g.epoch()"}
 - {rule: a group that is not yet reconciled does not count as deleted, file: agents/AgentSyncHandler.java, find: "leader.isDeleted(g.name(), g.uid())", replace: "true"}

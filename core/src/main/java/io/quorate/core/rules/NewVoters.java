@@ -3,6 +3,7 @@ package io.quorate.core.rules;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Decision;
+import io.quorate.core.state.ObservedPod;
 import io.quorate.core.step.Step;
 import java.util.List;
 
@@ -27,6 +28,12 @@ public final class NewVoters {
      */
     private static boolean isDue(Situation s, String node) {
         return s.state().surroundings().testimony().votersOutdated() && s.online(node) && s.quorum().yes()
-                && !OwnerChange.pending(s) && !Starting.replaced(s) && ClaimReview.underWay(s).isEmpty();
+                && !OwnerChange.pending(s) && !Starting.replaced(s) && ClaimReview.underWay(s).isEmpty()
+                && !hasGatedInstance(s);
+    }
+
+    /** A slower operator may be about to open such a pod's gate, and would do so under the old epoch. */
+    private static boolean hasGatedInstance(Situation s) {
+        return s.record().unsettled().stream().anyMatch(i -> s.pod(i).filter(ObservedPod::gate).isPresent());
     }
 }
