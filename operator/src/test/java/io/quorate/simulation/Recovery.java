@@ -4,12 +4,16 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.RunPolicy;
 import io.quorate.core.record.Instance;
 import io.quorate.core.report.Report;
+import io.quorate.core.voting.Member;
+import io.quorate.core.voting.PersistedVote;
+import io.quorate.observe.heartbeat.Silence;
 import io.quorate.observe.node.Nodes;
 import io.quorate.record.GroupRecords;
 import io.quorate.record.NodeRecords;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -46,7 +50,7 @@ final class Recovery {
             round();
             if (world.server.groups.keySet().stream().allMatch(wellness::well) && world.falseFences.refuted()) {
                 operator.informers.resumeAll();
-                quiet = writes == world.judge.writes ? quiet + 1 : 0;
+                quiet = writes == world.judge.writes && !isSilenceUndecided() ? quiet + 1 : 0;
             } else {
                 person();
             }
@@ -62,6 +66,11 @@ final class Recovery {
         Judge.hold(quiet == QUIET, () -> "6 (progress): writes without end");
         checkForLostTriggers();
         moveBehindALateCache();
+    }
+
+    /** Whether a node fell silent together with most others. Its groups are triggered only once that silence is believed. */
+    private boolean isSilenceUndecided() {
+        return !new Silence(operator.heartbeats).changed().containsAll(operator.heartbeats.silent());
     }
 
     private void round() {
@@ -171,6 +180,8 @@ final class Recovery {
                 people.discard(group);
             } else if (report.condition("Ready").reason().equals("OutOfService")) {
                 report.activeNode().ifPresent(this::served);
+            } else if (report.condition("Ready").reason().equals("Starting")) {
+                forgottenPermanentHolders(group).forEach(broken::remove);
             }
         }
         for (var machine : world.machines.values()) {
@@ -184,6 +195,20 @@ final class Recovery {
             // A fence may have switched it on again under the taint.
             world.taint(machine.node, false);
         }
+    }
+
+    /**
+     * The nodes that hold a vote without expiry from an epoch that the group's rebuilt record no longer knows. Only such a
+     * node can release the vote, so {@code KNOWN_ISSUES.md} says to power it on.
+     */
+    private List<String> forgottenPermanentHolders(String group) {
+        var uid = world.server.groups.get(group).getMetadata().getUid();
+        var history = world.judge.record(group).history();
+        return world.machines.values().stream().map(m -> m.disk).filter(Objects::nonNull)
+                .map(disk -> disk.voterState(uid).vote())
+                .filter(vote -> vote.lock().compareTo(PersistedVote.NO_EXPIRY) >= 0)
+                .filter(vote -> history.stream().noneMatch(d -> d.epoch() == vote.epoch()))
+                .flatMap(vote -> vote.holder().stream()).map(Member::node).toList();
     }
 
     /** Whether what never passed the gate will be taken over where it runs. */
