@@ -28,6 +28,7 @@ import io.quorate.port.FencingApi;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -78,18 +79,35 @@ final class FencingJob {
         if (status.filter(FencingJob::begun).isPresent()) {
             return new Answer(Answer.Kind.RUNNING, what);
         }
-        return misplaced(job.get()) ? new Answer(Answer.Kind.NONE, "") : new Answer(Answer.Kind.WAITING, what);
+        // The Job's counters lag behind its pods, and omit a pod that runs without being ready.
+        var pods = pods(job.get());
+        if (misplaced(job.get(), pods)) {
+            return new Answer(Answer.Kind.NONE, "");
+        }
+        return new Answer(pods.stream().anyMatch(FencingJob::hasStarted) ? Answer.Kind.RUNNING : Answer.Kind.WAITING,
+                what);
+    }
+
+    /** The pods of an earlier Job of the same name may remain on their lost node, and are left out. */
+    private List<Pod> pods(Job job) {
+        var meta = job.getMetadata();
+        return api.podsWithLabels(namespace, Map.of("batch.kubernetes.io/job-name", meta.getName())).stream().filter(
+                p -> p.getMetadata().getOwnerReferences().stream().anyMatch(o -> o.getUid().equals(meta.getUid())))
+                .toList();
+    }
+
+    private static boolean hasStarted(Pod pod) {
+        var status = pod.getStatus();
+        return Stream.of("Running", "Succeeded", "Failed").anyMatch(phase -> phase.equals(status.getPhase()))
+                || Stream.concat(status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+                        .flatMap(c -> Stream.of(c.getState(), c.getLastState())).filter(Objects::nonNull)
+                        .anyMatch(state -> state.getRunning() != null || state.getTerminated() != null);
     }
 
     /** Whether it waits for a node that is silent, or has no place and was kept off one that answers by now. */
-    private boolean misplaced(Job job) {
+    private boolean misplaced(Job job, List<Pod> pods) {
         var meta = job.getMetadata();
         var dead = silent.get();
-        var pods = api.podsWithLabels(namespace, Map.of("batch.kubernetes.io/job-name", meta.getName())).stream()
-                // Those of an earlier Job of this name stay on their silent node.
-                .filter(p -> p.getMetadata().getOwnerReferences().stream()
-                        .anyMatch(o -> o.getUid().equals(meta.getUid())))
-                .toList();
         var bound = pods.stream().map(p -> p.getSpec().getNodeName()).filter(n -> n != null && !n.isEmpty()).toList();
         return bound.isEmpty()
                 ? pods.stream().anyMatch(FencingJob::unplaced)
@@ -120,7 +138,8 @@ final class FencingJob {
         if (template.isEmpty()) {
             return Optional.of(missing(wanted));
         }
-        api.job(namespace, name(fence, method, attempt.number())).filter(this::misplaced).ifPresent(api::delete);
+        api.job(namespace, name(fence, method, attempt.number())).filter(j -> misplaced(j, pods(j)))
+                .ifPresent(api::delete);
         var off = new TreeSet<>(silent.get());
         off.remove(fence.getSpec().node());
         var job = job(fence, name(fence, method, attempt.number()), timeout, told(fence, node, off, template.get()));

@@ -35,13 +35,33 @@ class FencingJobTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"{} | WAITING", "{active: 1, ready: 0} | WAITING",
-            "{active: 1, ready: 1} | RUNNING", "{conditions: [{type: Complete, status: 'True'}]} | SUCCEEDED",
+            "{active: 1, ready: 1} | RUNNING", "{ready: 0, succeeded: 1} | RUNNING",
+            "{conditions: [{type: Complete, status: 'True'}]} | SUCCEEDED",
             "{failed: 1, conditions: [{type: Failed, status: 'True', message: no}]} | FAILED"}, quoteCharacter = '`')
     void a_job_has_begun_once_a_container_of_it_has_run(String status, Answer.Kind answer) {
         jobs.begin(fence, method, FIRST, Optional.empty(), Duration.ofSeconds(30));
         api.jobs.values().forEach(j -> j.setStatus(Manifests.read("{status: " + status + "}", Job.class).getStatus()));
 
         assertThat(jobs.answer(fence, method, FIRST).kind()).isEqualTo(answer);
+    }
+
+    /**
+     * The Job's counters are all zero while its pod runs without being ready, and between the two status updates in which the
+     * Job controller counts a finished pod. A Job that counts as waiting is deleted if the node returns.
+     */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"{phase: Succeeded} | RUNNING", "{phase: Failed} | RUNNING",
+            "{phase: Running} | RUNNING",
+            "{phase: Pending, initContainerStatuses: [{state: {running: {}}}]} | RUNNING",
+            "{phase: Pending, initContainerStatuses: [{state: {terminated: {exitCode: 0}}}]} | RUNNING",
+            "{phase: Pending, containerStatuses: [{state: {waiting: {}}, lastState: {terminated: {exitCode: 1}}}]} | RUNNING",
+            "{phase: Pending, containerStatuses: [{state: {waiting: {reason: ErrImagePull}}}]} | WAITING"})
+    void a_job_whose_counters_are_zero_has_begun_if_its_pod_has(String podStatus, Answer.Kind expected) {
+        begin();
+        job().setStatus(Manifests.read("{status: {ready: 0}}", Job.class).getStatus());
+        pod("{nodeName: w4}", podStatus);
+
+        assertThat(answer()).isEqualTo(expected);
     }
 
     /** Its success would be taken for that of the other machine, which runs on. */
