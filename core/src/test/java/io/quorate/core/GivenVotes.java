@@ -38,6 +38,7 @@ final class GivenVotes {
      * <li>{@code epoch 7}: {@code newerEpoch}
      * <li>{@code halts db-0}: {@code guarded}
      * <li>{@code loose db-0}: {@code unguardedPods}
+     * <li>{@code revoked db-0}: {@code revokedPods}
      * <li>{@code withdrawn PEERS_UNREACHABLE}: {@code withdrawal}
      * <li>{@code outdated}: {@code votersOutdated}
      * <li>{@code apart n202}: {@code isolatedNodes}
@@ -55,6 +56,7 @@ final class GivenVotes {
         return new AgentObservations(argument(facts, "epoch ").map(Long::parseLong).orElse(0L),
                 argument(facts, "halts ").map(p -> new VotingRecord(epoch, config, Set.copyOf(Given.names(p)))),
                 argument(facts, "loose ").map(p -> Set.copyOf(Given.names(p))).orElse(Set.of()),
+                argument(facts, "revoked ").map(p -> Set.copyOf(Given.names(p))).orElse(Set.of()),
                 argument(facts, "withdrawn ").map(AgentObservations.Withdrawal::valueOf),
                 facts.contains("outdated"),
                 argument(facts, "apart ").map(n -> Set.copyOf(Given.names(n))).orElse(Set.of()),

@@ -67,7 +67,8 @@ final class Invariants {
     private Surroundings voteless() {
         var now = state.surroundings();
         var said = now.testimony();
-        var free = new AgentObservations(said.newerEpoch(), said.guarded(), said.unguardedPods(), said.withdrawal(),
+        var free = new AgentObservations(said.newerEpoch(), said.guarded(), said.unguardedPods(), said.revokedPods(),
+                said.withdrawal(),
                 said.votersOutdated(),
                 said.isolatedNodes(), said.unavailableAgents(), said.allAgentsAvailable(), said.podHasAgentVolume(),
                 before.mandate().flatMap(VotingRecord::config), said.votesFreeFor(), said.sealRequested(),
@@ -225,7 +226,8 @@ final class Invariants {
 
     private void delete(ObservedPod pod) {
         var wanted = before.instance(pod.uid()).filter(i -> !i.settled() && before.rightful(i)).isPresent();
-        holds(!wanted || pod.terminal(), "deletes " + pod.uid() + ", which is where it belongs");
+        var revoked = state.surroundings().testimony().revokedPods().contains(pod.uid());
+        holds(!wanted || pod.terminal() || revoked, "deletes " + pod.uid() + ", which is where it belongs");
         holds(!pod.deleted(), "deletes twice");
         holds(before.instance(pod.uid()).isPresent() || pod.gate(), "deletes a stranger");
     }

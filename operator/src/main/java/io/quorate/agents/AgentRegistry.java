@@ -263,6 +263,7 @@ public final class AgentRegistry implements Agents {
                         .map(cfg -> new VotingRecord(cfg.epoch(), Optional.of(cfg), active.orElseThrow().guardedPods()))
                         .filter(voting -> !voting.pods().isEmpty()),
                 active.map(SyncRequest.GroupState::unguardedPods).orElse(Set.of()),
+                active.map(SyncRequest.GroupState::revokedPods).orElse(Set.of()),
                 activeConfig.flatMap(_ -> withdrawal(uid, record)),
                 areVotersOutdated(uid, record, activeConfig, active),
                 isolatedNodes(uid,

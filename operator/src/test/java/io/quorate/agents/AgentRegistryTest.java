@@ -51,13 +51,13 @@ class AgentRegistryTest {
     private static SyncRequest.GroupState holderState(boolean leaseHeld, String... guardedPods) {
         return new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, VotingConfigJson.of(CONFIG), leaseHeld,
                 Set.of(guardedPods),
-                Set.of(), "w1", 0, true);
+                Set.of(), "w1", 0, true, Set.of());
     }
 
     /** The active node still has its lease, but no majority responds. */
     private static SyncRequest.GroupState partitionedHolderState() {
         return new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, VotingConfigJson.of(CONFIG), true, Set.of("db-0"),
-                Set.of(), "w1", 0, false);
+                Set.of(), "w1", 0, false, Set.of());
     }
 
     private static SyncRequest.GroupState voterState(boolean free, long sealedEpoch) {
@@ -67,7 +67,7 @@ class AgentRegistryTest {
     private static SyncRequest.GroupState voterState(long epoch, String node, long sealedEpoch) {
         return new SyncRequest.GroupState(GROUP, "shop/orders-db", epoch, null, false, Set.of(), Set.of(), node,
                 sealedEpoch,
-                null);
+                null, Set.of());
     }
 
     private AgentObservations observe(String given) {
@@ -255,7 +255,7 @@ class AgentRegistryTest {
         var withdrawn = AssignmentPlannerTest.RUNNING + "  votes: withdrawn";
         reconcile(withdrawn);
         sync(1, List.of(new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, null, false, Set.of(), Set.of(), "", 0,
-                reachable)));
+                reachable, Set.of())));
 
         assertThat(observe(withdrawn).votersOutdated()).isEqualTo(reachable);
     }

@@ -106,18 +106,19 @@ class AgentSyncHandlerTest {
     void agent_keeps_its_state_until_the_group_is_deleted_or_has_a_higher_epoch_without_it() throws Exception {
         var response = SyncResponse.read(post("Bearer token of w9", requestBody(
                 new SyncRequest.GroupState("group-uid", "shop/orders-db", 2, null, false, Set.of(), Set.of(), "", 0,
-                        null),
-                new SyncRequest.GroupState("gone-uid", "shop/gone", 7, null, false, Set.of(), Set.of(), "", 0, null),
+                        null, Set.of()),
+                new SyncRequest.GroupState("gone-uid", "shop/gone", 7, null, false, Set.of(), Set.of(), "", 0, null,
+                        Set.of()),
                 new SyncRequest.GroupState("other-uid", "shop/not-reconciled-yet", 1, null, false, Set.of(), Set.of(),
                         "",
-                        0, null)))
+                        0, null, Set.of())))
                 .body());
         assertThat(response.unassignedGroups()).containsExactly("group-uid");
         assertThat(response.deletedGroups()).containsExactly("gone-uid");
 
         assertThat(SyncResponse.read(post("Bearer token of w9", requestBody(
                 new SyncRequest.GroupState("group-uid", "shop/orders-db", 3, null, false, Set.of(), Set.of(), "", 0,
-                        null)))
+                        null, Set.of())))
                 .body()).unassignedGroups()).isEmpty();
     }
 

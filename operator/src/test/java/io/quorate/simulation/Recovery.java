@@ -206,7 +206,7 @@ final class Recovery {
         var history = world.judge.record(group).history();
         return world.machines.values().stream().map(m -> m.disk).filter(Objects::nonNull)
                 .map(disk -> disk.voterState(uid).vote())
-                .filter(vote -> vote.lock().compareTo(PersistedVote.NO_EXPIRY) >= 0)
+                .filter(PersistedVote::isPermanent)
                 .filter(vote -> history.stream().noneMatch(d -> d.epoch() == vote.epoch()))
                 .flatMap(vote -> vote.holder().stream()).map(Member::node).toList();
     }

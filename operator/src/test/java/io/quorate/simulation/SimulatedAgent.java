@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The agent process of one node. It mirrors {@code VotingService}, {@code PodSupervisor} and {@code OperatorClient}, and uses
@@ -247,7 +248,9 @@ final class SimulatedAgent {
                 podUids(assignment.groupUid(), epoch, true),
                 podUids(assignment.groupUid(), epoch, false), own.currentGrantee(now()).map(Member::node).orElse(""),
                 own.sealedEpoch(),
-                holder.map(h -> h.reachesMajority(now())).orElse(null));
+                holder.map(h -> h.reachesMajority(now())).orElse(null),
+                machine.permitted().filter(c -> c.permit.revoked()).map(c -> c.uid).filter(assignment.pods()::contains)
+                        .collect(Collectors.toSet()));
     }
 
     /** @param guarded selects the pods that are, or are not, self-fenced when the votes of the epoch expire */

@@ -35,7 +35,7 @@ final class WorkQueue {
     /** Sets the timer after a reconciliation. */
     void schedule(String name, Optional<Duration> requeueAfter, Duration resync) {
         var delay = requeueAfter.filter(d -> d.compareTo(resync) < 0).orElse(resync);
-        // Rounded up: simulated time stands still during reconciliations, so a timer for now would fire without end.
+        // Rounded up: simulated time does not advance during reconciliations, so a timer for now would fire without end.
         var millis = Math.ceilDiv(delay.toNanos(), 1_000_000);
         timers.put(name, new Timer(world.millis + millis, requeueAfter.isPresent()));
     }

@@ -160,7 +160,8 @@
 - {rule: a finalizer goes only when the record knows the end, file: core/rules/Stopping.java, find: "if (instance.settled()) {", replace: "if (instance.settled() || pod.terminal()) {"}
 - {rule: on a dead node the deletion is forced before the finalizer goes, file: core/rules/Stopping.java, find: "if (!finished && pod.deleted())", replace: "if (false)"}
 - {rule: a stale pod at the gate is made anew, file: core/rules/Stopping.java, find: "if (pod.gate() && pod.stale() && !pod.deleted())", replace: "if (false)"}
-- {rule: an ended pod is deleted, file: core/rules/Stopping.java, find: "} else if (pod.terminal() &&", replace: "} else if (false &&"}
+- {rule: an ended pod is deleted, file: core/rules/Stopping.java, find: "if (pod.terminal()) {", replace: "if (false) {"}
+- {rule: a revoked pod is replaced, file: core/rules/Stopping.java, find: "revokedPods().contains(pod.uid())", replace: "revokedPods().contains(\"\")"}
 - {rule: in a contradiction nothing that may run is deleted, file: core/rules/Stopping.java, find: "s.contradictory() ? makesWay(s, instance) : !s.record()", replace: "!s.record()"}
 - {rule: in a contradiction what never ran makes way, file: core/rules/Stopping.java, find: "s.contradictory() ? makesWay(s, instance)", replace: "s.contradictory() ? false"}
 - {rule: in a contradiction a pod that nobody makes again stays, file: core/rules/Stopping.java, find: "&& !s.bare(instance.resource())", replace: ""}

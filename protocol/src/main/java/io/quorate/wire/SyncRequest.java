@@ -1,6 +1,7 @@
 package io.quorate.wire;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -8,6 +9,7 @@ import io.quorate.core.voting.VotingConfig;
 import io.quorate.json.Json;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -43,12 +45,19 @@ public record SyncRequest(long number, String address, int port, @JsonProperty("
      * @param sealedEpoch the highest epoch that this node has sealed
      * @param majorityReachable whether a majority of the voters responds; null if the node is not a lease holder, or if
      *     the agent's version does not report it
+     * @param revokedPods the UIDs of the assigned pods that the agent never lets run again. The key is omitted if there
+     *     are none
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record GroupState(String uid, String name, long epoch, @JsonProperty("licence") VotingConfigJson configJson,
             @JsonProperty("held") boolean leaseHeld, @JsonProperty("guards") Set<String> guardedPods,
             @JsonProperty("loose") Set<String> unguardedPods, @JsonProperty("vote") String votedFor,
-            @JsonProperty("sealed") long sealedEpoch, @JsonProperty("reaches") Boolean majorityReachable) {
+            @JsonProperty("sealed") long sealedEpoch, @JsonProperty("reaches") Boolean majorityReachable,
+            @JsonProperty("revoked") @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> revokedPods) {
+
+        public GroupState {
+            revokedPods = Objects.requireNonNullElse(revokedPods, Set.of());
+        }
 
         /** Returns whether no node relies on this node's vote. */
         public boolean hasFreeVote() {

@@ -33,9 +33,9 @@ class JsonKeysTest {
         var json = """
                 {"number":11,"address":"10.0.0.1","port":7946,"known":"v1","groups":[{"uid":"uid","name":"shop/db",\
                 "epoch":7,"licence":%s,"held":true,"guards":["p1"],"loose":["p2"],"vote":"n1","sealed":5,\
-                "reaches":false}],"trouble":"disk full"}""".formatted(CONFIG_JSON);
+                "reaches":false,"revoked":["p3"]}],"trouble":"disk full"}""".formatted(CONFIG_JSON);
         var group = new SyncRequest.GroupState("uid", "shop/db", 7, VotingConfigJson.of(CONFIG), true, Set.of("p1"),
-                Set.of("p2"), "n1", 5, false);
+                Set.of("p2"), "n1", 5, false, Set.of("p3"));
         var request = new SyncRequest(11, "10.0.0.1", 7946, "v1", List.of(group), "disk full");
 
         assertThat(Json.write(request)).isEqualTo(json);

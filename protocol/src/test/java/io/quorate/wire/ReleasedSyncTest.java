@@ -30,6 +30,7 @@ class ReleasedSyncTest {
         assertThat(request.groups().getFirst()).returns(true, SyncRequest.GroupState::leaseHeld)
                 .returns(Set.of(POD + 1), SyncRequest.GroupState::guardedPods)
                 .returns(Set.of(POD + 2), SyncRequest.GroupState::unguardedPods)
+                .returns(Set.of(), SyncRequest.GroupState::revokedPods)
                 .returns("worker-1", SyncRequest.GroupState::votedFor)
                 .returns(6L, SyncRequest.GroupState::sealedEpoch)
                 .returns(true, SyncRequest.GroupState::reachesMajority);

@@ -20,6 +20,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -122,6 +123,17 @@ public final class PodSupervisor implements StartGate {
         lastRead.forEach((uid, permit) -> permit.filter(p -> !p.revoked()).ifPresent(
                 p -> byGroup.computeIfAbsent(p.groupUid(), _ -> new ArrayList<>()).add(new StartedPod(uid, p))));
         return byGroup;
+    }
+
+    /**
+     * Returns the UIDs of the assignment's pods whose permits are revoked, as of the last {@link #reconcile}. A group can adopt such a
+     * pod from a deleted group, and must then replace it.
+     */
+    public Set<String> revokedPods(Assignment assignment) {
+        var current = lastRead;
+        return assignment.pods().stream()
+                .filter(uid -> current.getOrDefault(uid, Optional.empty()).filter(Permit::revoked).isPresent())
+                .collect(Collectors.toSet());
     }
 
     /**

@@ -277,6 +277,23 @@ class PodSupervisorTest {
                 .isTrue();
     }
 
+    @Test
+    void a_revoked_pod_is_reported_to_the_group_that_adopts_it() throws Exception {
+        startCluster();
+        awaitAdmission(0);
+        var supervisor = supervisors.getFirst();
+        var adoption = new Assignment(UUID.randomUUID().toString(), "shop/orders-db", KEY, peers(), 2, Optional.empty(),
+                false, 0, Map.of(), Set.of(pod.uid(), "not-started"));
+        advanceSeconds(30);
+        supervisor.reconcile();
+        assertThat(supervisor.revokedPods(adoption)).as("a frozen pod can resume").isEmpty();
+
+        supervisor.removeGroup(GROUP, true);
+        supervisor.reconcile();
+
+        assertThat(supervisor.revokedPods(adoption)).containsExactly(pod.uid());
+    }
+
     /** This holds whether or not the pod's node learns of the seal. */
     @Test
     void a_pod_never_runs_again_after_its_epoch_is_sealed() throws Exception {

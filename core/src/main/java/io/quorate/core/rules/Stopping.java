@@ -50,11 +50,21 @@ public final class Stopping {
             if (inTurn(s, instance, pod)) {
                 steps.add(new Step.DeletePod(pod, why(s)));
             }
-        } else if (pod.terminal() && !pod.deleted() && s.record().rightful(instance) && !s.contradictory()) {
-            steps.add(new Step.DeletePod(pod,
-                    "Ended: its containers have terminated; its controller"
-                            + " recreates it unless its work is complete"));
+        } else if (!pod.deleted() && s.record().rightful(instance) && !s.contradictory()) {
+            replacementReason(s, pod).ifPresent(reason -> steps.add(new Step.DeletePod(pod, reason)));
         }
+    }
+
+    /** Returns why a pod that has the right to run will never run again, or empty if it can. */
+    private static Optional<String> replacementReason(Situation s, ObservedPod pod) {
+        if (pod.terminal()) {
+            return Optional.of("Ended: its containers have terminated; its controller"
+                    + " recreates it unless its work is complete");
+        }
+        return s.state().surroundings().testimony().revokedPods().contains(pod.uid())
+                ? Optional.of(
+                        "Revoked: the agent on its node has stopped it permanently, so its controller must replace it")
+                : Optional.empty();
     }
 
     /** Whether it has no right to run, and has not been told; what was found is not ours to stop. */

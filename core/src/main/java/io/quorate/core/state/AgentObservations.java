@@ -15,6 +15,7 @@ import java.util.Set;
  * @param guarded the config under which the active node runs the group, and the pods whose cgroups it freezes when that
  *     lease expires
  * @param unguardedPods the UIDs of the pods on the active node that this lease does not guard
+ * @param revokedPods the UIDs of the admitted pods that the active node's agent never lets run again
  * @param withdrawal the reason why the group must run without votes, if there is one
  * @param votersOutdated whether a new epoch would have other voters, for example because the owners have changed or one
  *     has lost its disk
@@ -31,7 +32,7 @@ import java.util.Set;
  * @param sealedConfig the recorded config, if enough of its voters have sealed it. No node can get its lease again
  */
 public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded, Set<String> unguardedPods,
-        Optional<Withdrawal> withdrawal,
+        Set<String> revokedPods, Optional<Withdrawal> withdrawal,
         boolean votersOutdated, Set<String> isolatedNodes, Map<String, String> unavailableAgents,
         boolean allAgentsAvailable, boolean podHasAgentVolume,
         Optional<VotingConfig> sealableConfig,
@@ -46,12 +47,14 @@ public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded,
     }
 
     /** The value when there are no agents, or none has synced yet. */
-    public static final AgentObservations NONE = new AgentObservations(0, Optional.empty(), Set.of(), Optional.empty(),
+    public static final AgentObservations NONE = new AgentObservations(0, Optional.empty(), Set.of(), Set.of(),
+            Optional.empty(),
             false, Set.of(),
             Map.of(), false, false, Optional.empty(), Duration.ZERO, false, Optional.empty());
 
     public AgentObservations withAgentVolume(boolean hasAgentVolume) {
-        return new AgentObservations(newerEpoch, guarded, unguardedPods, withdrawal, votersOutdated, isolatedNodes,
+        return new AgentObservations(newerEpoch, guarded, unguardedPods, revokedPods, withdrawal, votersOutdated,
+                isolatedNodes,
                 unavailableAgents, allAgentsAvailable, hasAgentVolume, sealableConfig,
                 votesFreeFor,
                 sealRequested, sealedConfig);
@@ -59,13 +62,15 @@ public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded,
 
     /** These observations without the duration that grows by itself. Any other change triggers a reconciliation. */
     public AgentObservations reconcileTriggers() {
-        return new AgentObservations(newerEpoch, guarded, unguardedPods, withdrawal, votersOutdated, isolatedNodes,
+        return new AgentObservations(newerEpoch, guarded, unguardedPods, revokedPods, withdrawal, votersOutdated,
+                isolatedNodes,
                 unavailableAgents, allAgentsAvailable, podHasAgentVolume, sealableConfig, Duration.ZERO, sealRequested,
                 sealedConfig);
     }
 
     public AgentObservations {
         unguardedPods = Set.copyOf(unguardedPods);
+        revokedPods = Set.copyOf(revokedPods);
         isolatedNodes = Set.copyOf(isolatedNodes);
         unavailableAgents = Map.copyOf(unavailableAgents);
     }

@@ -29,7 +29,7 @@ public record PersistedVote(long epoch, Optional<Member> holder, Duration lock, 
     }
 
     /** Returns whether the vote never expires. */
-    boolean isPermanent() {
+    public boolean isPermanent() {
         return lock.compareTo(NO_EXPIRY) >= 0;
     }
 
