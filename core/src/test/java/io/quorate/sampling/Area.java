@@ -42,6 +42,10 @@ public enum Area {
             "cluster/src/main/java/io/quorate/port/client/Connection.java",
             "e2e/src/main/java/io/quorate/e2e/realnode/OperatorImage.java",
             "e2e/src/test/java/io/quorate/e2e/realnodes/OperatorPodTest.java"),
+    /** The Helm chart and the manifests rendered from it. */
+    CHART("charts/**", "manifests/**"),
+    /** {@code kubectl quorate}, and the commands that the chart's Jobs run. */
+    CLI("cli/src/main/**"),
     /** The TLA+ models and the code that runs them. */
     MODELS("operator/src/test/tla/**", "operator/src/test/java/io/quorate/model/**"),
     /** The test control plane, and the demo that runs on it. */

@@ -22,24 +22,33 @@ import java.util.stream.Collectors;
  * sampling by the commit's hash would miss a third of them. Nineteen is prime, so this also holds if only every second or third
  * commit is built.
  *
- * @param test the test class that runs the search
+ * @param title what the build's output calls the search
+ * @param command the Maven command that runs it
  * @param name a unique and stable name of a case
  * @param affectedBy whether a change of a file, given relative to the root of the repository, affects a case
  * @param limit the maximum number of affected cases to run; cases that are due always run
  */
-public record Sampler<C>(Class<?> test, Function<C, String> name, BiPredicate<C, String> affectedBy, int limit) {
+public record Sampler<C>(String title, String command, Function<C, String> name, BiPredicate<C, String> affectedBy,
+        int limit) {
 
     static final int PARTS = 19;
+
+    /** For a search that one test class runs. */
+    public Sampler(Class<?> test, Function<C, String> name, BiPredicate<C, String> affectedBy, int limit) {
+        this(test.getSimpleName(), "mvn -pl " + Path.of("").toAbsolutePath().getFileName()
+                + " -am verify -Dsurefire.failIfNoSpecifiedTests=false -Dtest=" + test.getSimpleName(), name,
+                affectedBy, limit);
+    }
 
     /** The cases to run, in the given order, possibly none. Prints why they were selected, and how to repeat the selection. */
     public List<C> from(Collection<C> all) {
         if (Boolean.getBoolean("quorate.fixed")) {
             throw new IllegalStateException(
-                    test.getSimpleName() + " samples its cases, but mvn verify must run the same"
+                    title + " samples its cases, but mvn verify must run the same"
                             + " tests on every commit: give it the tag " + Tags.EXTENDED);
         }
         var sample = Boolean.getBoolean("quorate.full")
-                ? new Sample<>(List.copyOf(all), test.getSimpleName() + " runs all " + all.size() + " cases")
+                ? new Sample<>(List.copyOf(all), title + " runs all " + all.size() + " cases")
                 : from(all, Change.ofThisBuild());
         System.out.println(sample.line());
         return sample.cases();
@@ -60,12 +69,8 @@ public record Sampler<C>(Class<?> test, Function<C, String> name, BiPredicate<C,
         affected.stream().limit(more).forEach(selected::add);
         return new Sample<>(all.stream().filter(selected::contains).toList(),
                 "%s runs %d of %d cases: %d due at %s, and %s affected by the changes since %s. To repeat this: %s"
-                        .formatted(test.getSimpleName(), selected.size(), all.size(), due.size(), change.commit(),
-                                count > more ? more + " of " + count : count, change.since(), command(change)));
-    }
-
-    private String command(Change change) {
-        return "mvn -pl " + Path.of("").toAbsolutePath().getFileName()
-                + " -am verify -Dsurefire.failIfNoSpecifiedTests=false -Dtest=" + test.getSimpleName() + change.again();
+                        .formatted(title, selected.size(), all.size(), due.size(), change.commit(),
+                                count > more ? more + " of " + count : count, change.since(),
+                                command + change.again()));
     }
 }

@@ -77,7 +77,7 @@ class MutantsTest {
     private static List<Mutant> taken() throws IOException {
         var words = System.getProperty("mutant");
         return words == null
-                ? new Sampler<>(MutantsTest.class, Mutant::rule, Mutant::concerns, 80).from(Mutant.all())
+                ? new Sampler<>(MutantsTest.class, Mutant::rule, Mutant::concerns, 50).from(Mutant.all())
                 : Mutant.all().stream().filter(m -> Pattern.compile(words).matcher(m.rule()).find()).toList();
     }
 

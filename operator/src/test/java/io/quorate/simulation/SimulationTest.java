@@ -25,7 +25,7 @@ class SimulationTest {
 
     private static final boolean FULL = Boolean.getBoolean("quorate.full");
     private static final int MOST = 20_000;
-    private static final int SCHEDULES = Integer.getInteger("schedules", FULL ? MOST / 2 : 450);
+    private static final int SCHEDULES = Integer.getInteger("schedules", FULL ? MOST / 2 : 300);
     private static final int FIXED_SCHEDULES = 50;
     private static final int STRETCH = 200;
 

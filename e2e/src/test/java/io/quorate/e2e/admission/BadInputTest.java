@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.fixture.Wrong;
 import io.quorate.e2e.process.CommandFailed;
+import io.quorate.sampling.Area;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -268,6 +270,7 @@ class BadInputTest {
                     + " Recreate",
             "TWO_WORKLOADS | several workloads carry the group's label | keep the label in only one pod template",
             "SIDE_BY_SIDE | Job db: spec.parallelism is 2 | set it to 1"})
+    @Sampled(affectedBy = Area.OPERATOR)
     void a_workload_of_the_wrong_shape_is_not_started(Workloads workload, String told, String remedy, Scene scene) {
         scene.create(GROUP, workload.manifest);
         scene.operator();

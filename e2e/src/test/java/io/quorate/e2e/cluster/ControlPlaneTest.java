@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the tests' control plane and nodes promise; every other test relies on it. */
-@Sampled(affectedBy = Area.HARNESS, limit = 2)
+@Sampled(affectedBy = Area.HARNESS)
 class ControlPlaneTest {
     private static final String NAMESPACE = "default";
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ctrl-C in the middle of the demo. */
-@Sampled(affectedBy = Area.HARNESS, limit = 1)
+@Sampled(affectedBy = Area.HARNESS)
 class DemoSignalTest {
     @TempDir
     Path dir;

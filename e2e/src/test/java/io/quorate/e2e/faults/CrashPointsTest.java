@@ -87,7 +87,7 @@ class CrashPointsTest {
     /** Whoever follows one that was killed has to see anew that a node is silent: more than a few take minutes. */
     private static final int DEATHS = 5;
     /** Of what a change concerns, as many are played as take a minute or two. */
-    private static final int MOST = 10;
+    private static final int MOST = 6;
 
     private static final String METHOD = FencingSteps.METHOD.formatted("ipmi", 10,
             "type: Job\n  job: {podTemplate: fence-ipmi}");

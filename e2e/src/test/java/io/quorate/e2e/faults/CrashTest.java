@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** The operator ends between two of its writes; the next one goes on from what is there. */
 @OnCluster
-@Sampled(affectedBy = Area.OPERATOR, limit = 2)
+@Sampled(affectedBy = Area.OPERATOR)
 class CrashTest {
 
     @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** What lies between the operator and its API server fails, while the nodes and the group are well. */
 @OnCluster
-@Sampled(affectedBy = {Area.CONTROL_LOOP, Area.API_ACCESS}, limit = 1)
+@Sampled(affectedBy = {Area.CONTROL_LOOP, Area.API_ACCESS})
 class NetworkTest {
 
     /** More than the group's grace period. */

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** The API server is away, or etcd behind it. */
 @OnOwnCluster
-@Sampled(affectedBy = {Area.CONTROL_LOOP, Area.API_ACCESS}, limit = 1)
+@Sampled(affectedBy = {Area.CONTROL_LOOP, Area.API_ACCESS})
 class OutageTest {
 
     /** Ten minutes where there is time. */

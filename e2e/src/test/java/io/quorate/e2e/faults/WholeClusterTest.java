@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * their heartbeats.
  */
 @OnOwnCluster
-@Sampled(affectedBy = {Area.CONTROL_LOOP, Area.API_ACCESS}, limit = 1)
+@Sampled(affectedBy = {Area.CONTROL_LOOP, Area.API_ACCESS})
 class WholeClusterTest {
 
     private ControlPlane plane;

@@ -9,12 +9,12 @@ import io.quorate.api.v1alpha1.FencingMethodStatus;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.process.CommandFailed;
 import io.quorate.observe.node.Fences;
-import io.quorate.sampling.Tags;
+import io.quorate.sampling.Area;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is wrong with fencing is said before the first node is lost, and what is wrongly said of a node is no evidence. */
@@ -68,7 +68,7 @@ class FencingMethodTest {
     }
 
     @Test
-    @Tag(Tags.EXTENDED)
+    @Sampled(affectedBy = Area.OPERATOR)
     void a_job_that_ends_well_is_not_believed_while_that_boot_is_heard_of(Scene scene) {
         scene.create(FencingSteps.JOB_TEMPLATE, JOB);
         scene.active(STATEFUL_SET);
@@ -96,6 +96,7 @@ class FencingMethodTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void nothing_is_deleted_for_a_method_that_cannot_be_used_and_it_is_used_once_it_can(Scene scene) {
         scene.create(JOB,
                 FencingSteps.JOB_TEMPLATE.replace("[jobs], verbs: [get, create, delete]", "[jobs], verbs: [get]"));

@@ -9,6 +9,7 @@ import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.config.Settings;
 import io.quorate.e2e.cluster.AuditLog;
 import io.quorate.e2e.cluster.Nodes;
+import io.quorate.e2e.fixture.Cli;
 import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Sampled;
@@ -20,7 +21,6 @@ import io.quorate.sampling.Area;
 import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes are lost, and something real switches them off; or a person says that they are. */
 @OnCluster
-@Sampled(affectedBy = Area.OPERATOR, limit = 2)
+@Sampled(affectedBy = Area.OPERATOR)
 class FencingTest {
 
     @Test
@@ -283,10 +283,7 @@ class FencingTest {
 
     /** As people call it: a process of its own, with their kubeconfig. What it says comes back. */
     private static String confirm(Scene scene, String user, String... args) throws IOException, InterruptedException {
-        var command = Stream.concat(Stream.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-                System.getProperty("java.class.path"), "io.quorate.cli.CommandLine", "confirm-stopped"),
-                Stream.of(args)).toList();
-        var builder = new ProcessBuilder(command).redirectErrorStream(true);
+        var builder = new ProcessBuilder(Cli.command("confirm-stopped", args)).redirectErrorStream(true);
         builder.environment().put("KUBECONFIG", scene.plane().kubeconfig(user).toString());
         var process = builder.start();
         var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

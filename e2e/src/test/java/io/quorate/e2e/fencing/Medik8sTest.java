@@ -7,16 +7,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.kwok.KwokNode;
 import io.quorate.observe.node.Fences;
-import io.quorate.sampling.Tags;
+import io.quorate.sampling.Area;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -185,7 +185,7 @@ class Medik8sTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SelfNodeRemediation", "FenceAgentsRemediation"})
-    @Tag(Tags.EXTENDED)
+    @Sampled(affectedBy = Area.OPERATOR)
     void no_second_remediation_is_created_beside_that_of_node_health_check(Remediation kind, Scene scene) {
         kind.startGroup(scene, GROUP);
         scene.node(1).crash();
@@ -208,7 +208,7 @@ class Medik8sTest {
 
     /** On bare metal, the replacement machine may have the same name. */
     @Test
-    @Tag(Tags.EXTENDED)
+    @Sampled(affectedBy = Area.OPERATOR)
     void a_deleted_machine_counts_as_fenced_even_if_its_replacement_has_the_same_name(Scene scene) {
         var kind = Remediation.MachineDeletionRemediation;
         kind.trigger(scene);

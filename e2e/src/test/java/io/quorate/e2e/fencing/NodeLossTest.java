@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ways in which a node is lost and comes back, and what people do about it meanwhile. */
 @OnCluster
-@Sampled(affectedBy = Area.OPERATOR, limit = 3)
+@Sampled(affectedBy = Area.OPERATOR)
 class NodeLossTest {
 
     @Test

@@ -10,7 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.e2e.fixture.Breakpoints;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.sampling.Area;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -158,6 +160,7 @@ class AtMostOneTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void b2_a_pod_that_was_never_bound_is_settled_by_its_deletion(Scene scene) {
         // What only the scheduler knows: the operator itself would pass over an owner whose labels do not fit.
         scene.create(GROUP, STATEFUL_SET.replace("containers:", """
@@ -177,6 +180,7 @@ class AtMostOneTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void b3_the_name_of_a_stateful_sets_pod_is_free_again_after_evidence(Scene scene) {
         scene.active(STATEFUL_SET);
         var first = scene.pod().getMetadata().getUid();

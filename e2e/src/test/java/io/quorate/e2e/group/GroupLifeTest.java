@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** How a workload comes under a group, and leaves it. */
 @OnCluster
-@Sampled(affectedBy = Area.OPERATOR, limit = 3)
+@Sampled(affectedBy = Area.OPERATOR)
 class GroupLifeTest {
 
     @Test

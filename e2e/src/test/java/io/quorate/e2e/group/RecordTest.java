@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.sampling.Area;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +22,7 @@ class RecordTest {
     @ParameterizedTest(name = "{0}={1}")
     @CsvSource(delimiter = '|', value = {"epoch | many", "claim | {", "instances | [{\"podUID\":null}]",
             "groupUID | another", "schema | 2"})
+    @Sampled(affectedBy = Area.RECORDS)
     void a_record_made_nonsense_stops_every_decision_until_it_is_put_right(String key, String value, Scene scene) {
         scene.active(STATEFUL_SET);
         var before = scene.record().getData().get(key);

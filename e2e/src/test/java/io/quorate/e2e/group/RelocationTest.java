@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.sampling.Area;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -46,6 +48,7 @@ class RelocationTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void when_its_time_is_over_a_stay_is_complete(Scene scene) {
         scene.active(STATEFUL_SET);
 

@@ -10,8 +10,10 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.SampleWorkloads;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.kwok.KwokNode;
+import io.quorate.sampling.Area;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -179,6 +181,7 @@ class ResourcesTest {
 
     /** It is deleted as soon as it has ended, well or not. */
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void what_comes_after_a_job_starts_only_if_that_had_succeeded_before_it_went(Scene scene) {
         var job = of("schema", SampleWorkloads.JOB).replace("podReplacementPolicy: Failed",
                 "ttlSecondsAfterFinished: 0");

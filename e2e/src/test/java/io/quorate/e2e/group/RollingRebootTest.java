@@ -5,14 +5,14 @@ import static io.quorate.e2e.fixture.Scene.STATEFUL_SET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Tags;
-import org.junit.jupiter.api.Tag;
+import io.quorate.sampling.Area;
 import org.junit.jupiter.api.Test;
 
 /** A new kernel for every node: each is drained and booted, one after the other. */
 @OnCluster
-@Tag(Tags.EXTENDED)
+@Sampled(affectedBy = Area.OPERATOR)
 class RollingRebootTest {
 
     @Test

@@ -6,7 +6,9 @@ import static io.quorate.e2e.group.PlacementTest.asking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.sampling.Area;
 import org.junit.jupiter.api.Test;
 
 /** Three groups on three nodes that they share, with room for two of them. */
@@ -36,6 +38,7 @@ class RoomForTwoTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void when_a_node_is_lost_the_lower_one_of_its_groups_waits_until_it_is_back(Scene scene) {
         scene.fill(2, "4");
         scene.fill(3, "7");

@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.SampleWorkloads;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.kwok.KwokNode;
+import io.quorate.sampling.Area;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +82,7 @@ class WorkloadsTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void a_cron_job_with_the_same_label_waits_until_it_is_a_part_of_its_own(Scene scene) {
         scene.active(DEPLOYMENT);
         scene.create(CRON);
@@ -132,6 +135,7 @@ class WorkloadsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"StatefulSet", "Job"})
+    @Sampled(affectedBy = Area.OPERATOR)
     void a_first_pod_that_is_refused_is_told_of_and_comes_once_that_is_mended(String kind, Scene scene) {
         scene.create("""
                 apiVersion: v1
@@ -183,6 +187,7 @@ class WorkloadsTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void a_deployment_that_adds_no_second_pod_may_update_its_only_one_in_turn(Scene scene) {
         scene.active(DEPLOYMENT
                 .replace("type: Recreate", "type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}")

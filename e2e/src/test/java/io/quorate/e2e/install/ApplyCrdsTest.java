@@ -8,15 +8,15 @@ import io.quorate.e2e.fixture.ApiVersion;
 import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.HelmHook;
 import io.quorate.e2e.fixture.OnOwnCluster;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.process.CommandFailed;
-import io.quorate.sampling.Tags;
+import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@code kubectl quorate apply-crds} with only the permissions of the chart's hook. */
@@ -54,7 +54,7 @@ class ApplyCrdsTest {
     }
 
     @Test
-    @Tag(Tags.EXTENDED)
+    @Sampled(affectedBy = Area.CLI)
     void a_newer_crd_is_left_unchanged(ControlPlane plane) {
         patchCrd(plane, "{\"op\":\"add\",\"path\":\"" + FIELD + "later\",\"value\":{\"type\":\"string\"}}");
         var newer = plane.kubectl("get", "crd", GROUPS, "-o", "yaml");
@@ -66,7 +66,7 @@ class ApplyCrdsTest {
     }
 
     @Test
-    @Tag(Tags.EXTENDED)
+    @Sampled(affectedBy = Area.CLI)
     void a_diverged_crd_is_rejected_before_any_crd_is_changed(ControlPlane plane) {
         patchCrd(plane, "{\"op\":\"move\",\"from\":\"" + FIELD + "priority\",\"path\":\"" + FIELD + "weight\"}");
         var before = plane.kubectl("get", "crds", "-o", "yaml");

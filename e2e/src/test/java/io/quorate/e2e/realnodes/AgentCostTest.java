@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Measures the memory, CPU time and API writes of idle agents while ten groups run on one node. */
 @OnRealNodes
-@Sampled(affectedBy = Area.AGENT, limit = 1)
+@Sampled(affectedBy = Area.AGENT)
 class AgentCostTest {
 
     private static final int GROUPS = 10;

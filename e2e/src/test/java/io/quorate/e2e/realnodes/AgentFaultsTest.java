@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Execution(ExecutionMode.CONCURRENT)
 @OnRealNodes
 @Tag(Tags.AGENT_FAULTS)
-@Sampled(affectedBy = Area.AGENT, limit = Sampled.ALL)
+@Sampled(affectedBy = Area.AGENT)
 class AgentFaultsTest {
 
     private static final String AGENT = "io.quorate.agent.Main";

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Upgrades the released operator and agents with Helm while a group runs by their votes, and rolls them back. */
 @OnRealNodes
 @Tag(Prebuild.RELEASED_IMAGE)
-@Sampled(affectedBy = {Area.AGENT, Area.RECORDS}, limit = 1)
+@Sampled(affectedBy = {Area.AGENT, Area.RECORDS})
 class AgentUpgradeTest {
 
     private static final String CHART = "../charts/quorate";

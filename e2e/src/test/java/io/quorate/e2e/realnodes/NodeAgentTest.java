@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * node.
  */
 @OnRealNodes
-@Sampled(affectedBy = {Area.AGENT, Area.TLS}, limit = 1)
+@Sampled(affectedBy = {Area.AGENT, Area.TLS})
 class NodeAgentTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Installs the operator as users do: with Helm and the chart's defaults, on nodes that run real containers. */
 @OnRealNodes
-@Sampled(affectedBy = Area.IMAGE, limit = 1)
+@Sampled(affectedBy = Area.IMAGE)
 class OperatorPodTest {
 
     @Test

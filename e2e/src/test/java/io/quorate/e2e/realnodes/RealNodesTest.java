@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Faults of real kubelets, of containerd, of machines and of the network between them; processes really run. */
 @OnRealNodes
-@Sampled(affectedBy = {Area.REAL_NODES, Area.STOP_EVIDENCE}, limit = 2)
+@Sampled(affectedBy = {Area.REAL_NODES, Area.STOP_EVIDENCE})
 class RealNodesTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

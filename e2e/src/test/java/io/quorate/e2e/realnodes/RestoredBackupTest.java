@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and prevent an overlap.
  */
 @OnRealNodes
-@Sampled(affectedBy = {Area.AGENT, Area.RECORDS}, limit = 1)
+@Sampled(affectedBy = {Area.AGENT, Area.RECORDS})
 class RestoredBackupTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Tests the agent on a virtual machine with cgroup v2, whose clock is an hour ahead and runs 1 % slow. */
 @Isolated
 @OnRealNodes
-@Sampled(affectedBy = {Area.FREEZER, Area.VIRTUAL_MACHINE}, limit = 1)
+@Sampled(affectedBy = {Area.FREEZER, Area.VIRTUAL_MACHINE})
 class VirtualMachineTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -12,6 +12,7 @@ import io.quorate.e2e.cluster.Installation;
 import io.quorate.e2e.cluster.Nodes;
 import io.quorate.e2e.cluster.OperatorProcess;
 import io.quorate.e2e.cluster.OperatorWrites;
+import io.quorate.e2e.fixture.Cli;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.Line;
 import io.quorate.e2e.fixture.Observer;
@@ -25,7 +26,6 @@ import io.quorate.e2e.process.Command;
 import io.quorate.e2e.soak.SoakPlan.Event;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -297,8 +297,7 @@ final class Soak implements AutoCloseable {
         if (node.bootId().equals(instance.bootID())) {
             node.crash();
         } else {
-            Command.run(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-                    System.getProperty("java.class.path"), "io.quorate.cli.CommandLine", "confirm-stopped", node.name(),
+            Command.run(Cli.command("confirm-stopped", node.name(),
                     "--boot-id", instance.bootID(), "--statement", "it was booted"),
                     Map.of("KUBECONFIG", plane.adminKubeconfig().toString()));
         }

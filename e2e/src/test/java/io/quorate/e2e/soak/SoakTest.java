@@ -5,59 +5,44 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.e2e.binaries.Binaries;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.fixture.Cluster;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.sampling.Area;
-import io.quorate.sampling.Sampler;
-import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Everything at random, for a minute; {@code -Dsoak.minutes=60 -Dsoak.seed=7} for an hour, otherwise. At no time two
  * instances of a group run, and in the end all groups do. The report is in {@code target/soak-SEED.txt}.
  */
-@Tag(Tags.EXTENDED)
+@Sampled(affectedBy = {Area.SOAK, Area.CONTROL_LOOP})
 class SoakTest {
 
     private static final Duration LASTS = Duration.ofMinutes(Integer.getInteger("soak.minutes", 1));
     /** By default a minute in which nodes are away for long enough to be left by their groups. */
     private static final long SEED = Long.getLong("soak.seed", 12223);
 
-    /** What is asked for; else a build plays it when the soak itself, or what watches and connects, has changed, or it is due. */
-    static List<Long> seeds() {
-        var all = List.of(SEED);
-        return System.getProperty("soak.minutes", System.getProperty("soak.seed")) == null
-                ? new Sampler<Long>(SoakTest.class, s -> "seed " + s,
-                        (s, file) -> Area.SOAK.contains(file) || Area.CONTROL_LOOP.contains(file), 1)
-                        .from(all)
-                : all;
-    }
-
-    @ParameterizedTest(name = "seed {0}", allowZeroInvocations = true)
-    @MethodSource("seeds")
-    void at_most_one_whatever_happens_and_in_the_end_all_are_active(long seed,
-            @TempDir Path dir) throws InterruptedException, IOException {
+    @Test
+    void at_most_one_whatever_happens_and_in_the_end_all_are_active(@TempDir Path dir)
+            throws InterruptedException, IOException {
         var options = ControlPlane.Options.quick(Binaries.ready(System.out::println));
         try (var plane = ControlPlane.start(dir, options)) {
             Cluster.install(plane);
-            try (var soak = new Soak(plane, seed)) {
+            try (var soak = new Soak(plane, SEED)) {
                 allActive(soak);
                 try {
-                    soak.play(SoakPlan.of(seed, LASTS, Soak.NODES, Soak.OPERATORS, Soak.GROUPS));
+                    soak.play(SoakPlan.of(SEED, LASTS, Soak.NODES, Soak.OPERATORS, Soak.GROUPS));
                     allActive(soak);
                 } finally {
                     var report = "soak of %d min with seed %d, %d nodes, %d groups, %d operators; logs in %s%n%s%n"
-                            .formatted(LASTS.toMinutes(), seed, Soak.NODES, Soak.GROUPS, Soak.OPERATORS, dir,
+                            .formatted(LASTS.toMinutes(), SEED, Soak.NODES, Soak.GROUPS, Soak.OPERATORS, dir,
                                     soak.report());
-                    Files.writeString(Path.of("target", "soak-" + seed + ".txt"), report);
+                    Files.writeString(Path.of("target", "soak-" + SEED + ".txt"), report);
                     System.out.print(report);
                 }
                 assertThat(soak.fouls()).isEmpty();

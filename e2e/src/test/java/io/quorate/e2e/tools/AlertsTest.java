@@ -14,9 +14,10 @@ import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.OperatorSetup;
 import io.quorate.e2e.fixture.Prebuild;
 import io.quorate.e2e.fixture.Prometheus;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.process.Ports;
-import io.quorate.sampling.Tags;
+import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +58,7 @@ class AlertsTest {
     }
 
     @Test
+    @Sampled(affectedBy = {Area.CHART, Area.CONTROL_LOOP})
     void a_lost_node_that_cannot_be_fenced_fires_the_stalled_alert(Scene scene, @TempDir Path dir) throws IOException {
         var port = Ports.choose().api();
         try (var proxy = new Line(scene.plane());
@@ -79,7 +81,7 @@ class AlertsTest {
     }
 
     @Test
-    @Tag(Tags.EXTENDED)
+    @Sampled(affectedBy = {Area.CHART, Area.CONTROL_LOOP})
     void an_operator_that_cannot_reach_the_api_server_fires_alerts(Scene scene, @TempDir Path dir)
             throws IOException {
         var port = Ports.choose().api();

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.e2e.binaries.Binaries;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.process.Command;
 import io.quorate.e2e.process.CommandFailed;
+import io.quorate.sampling.Area;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -61,6 +63,7 @@ class KubectlPluginTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.CLI)
     void quorate_is_not_to_be_uninstalled_while_a_group_or_its_pod_is_left(Scene scene) {
         var admin = scene.plane().adminKubeconfig().toString();
         var here = "--namespaces=" + scene.namespace();
@@ -103,6 +106,7 @@ class KubectlPluginTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.CLI)
     void an_api_server_that_does_not_answer_is_named(@TempDir Path dir) throws IOException {
         var kubeconfig = Files.writeString(dir.resolve("config"), """
                 {"current-context": "c", "contexts": [{"name": "c", "context": {"cluster": "c", "user": "u"}}],
