@@ -96,7 +96,8 @@ public final class RequeueAfter {
     private void node(String name) {
         var node = s.state().node(name);
         var grace = s.state().grace();
-        switch (s.state().standing(name)) {
+        // The node's record follows its heartbeats, also while this group counts the node as isolated.
+        switch (node.standing(grace)) {
             case SUSPECT -> in(grace.minus(node.notReadyFor()));
             case UNPROVEN -> in(grace.minus(node.heartbeat().silence()));
             case MASS_SILENCE -> {
