@@ -293,6 +293,7 @@ class BadInputTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void a_pod_for_a_group_that_does_not_exist_waits_and_its_event_says_why(Scene scene) {
         scene.operator();
         scene.kubectl("run", "of-no-group", "--image=none", "--overrides",

@@ -232,27 +232,39 @@ class FencingTest {
     @Test
     @Tag(Tags.ALWAYS)
     void when_nothing_can_fence_the_node_a_person_is_asked_and_believed(Scene scene) throws Exception {
-        scene.create(FencingSteps.JOB_TEMPLATE,
-                FencingSteps.METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
-        scene.active(STATEFUL_SET);
+        var remedy = failToFenceNode1(scene);
         var boot = scene.node(1).bootId();
-
-        scene.node(1).crash();
-        scene.until("a fencing Job runs", s -> FencingSteps.jobPod(s).isPresent());
-        scene.kubectl("patch", "pod", FencingSteps.jobPod(scene).orElseThrow(), "--subresource=status", "-p",
-                "{\"status\":{\"phase\":\"Failed\"}}");
-        var remedy = scene.awaitReason("Stalled", "FenceNeeded");
         assertThat(FencingSteps.succeededReason(scene)).contains("MethodsExhausted");
 
-        assertThat(confirm(scene, "admin", scene.node(1).name())).contains("which boot", "--boot-id " + boot);
-        assertThat(confirm(scene, "admin", scene.node(1).name(), "--boot-id", "other")).contains("is not a boot of");
-        assertThat(confirm(scene, "editor", scene.node(1).name(), "--boot-id", boot)).contains("forbidden");
         assertThat(confirm(scene, "admin", scene.node(1).name(), "--boot-id", boot, "--statement", "pulled the plug"))
                 .contains("has ended", scene.namespace() + "/db: db-0");
 
         scene.awaitActive(2);
         assertThat(remedy).contains(scene.node(1).name());
         assertThat(scene.group().getStatus().history().getFirst()).returns("Attested", h -> h.evidence());
+    }
+
+    @Test
+    void a_confirmation_needs_the_right_boot_id_and_the_permission(Scene scene) throws Exception {
+        failToFenceNode1(scene);
+        var boot = scene.node(1).bootId();
+
+        assertThat(confirm(scene, "admin", scene.node(1).name())).contains("which boot", "--boot-id " + boot);
+        assertThat(confirm(scene, "admin", scene.node(1).name(), "--boot-id", "other")).contains("is not a boot of");
+        assertThat(confirm(scene, "editor", scene.node(1).name(), "--boot-id", boot)).contains("forbidden");
+    }
+
+    /** Returns the message with which the group asks for a person. */
+    private static String failToFenceNode1(Scene scene) {
+        scene.create(FencingSteps.JOB_TEMPLATE,
+                FencingSteps.METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
+        scene.active(STATEFUL_SET);
+
+        scene.node(1).crash();
+        scene.until("a fencing Job runs", s -> FencingSteps.jobPod(s).isPresent());
+        scene.kubectl("patch", "pod", FencingSteps.jobPod(scene).orElseThrow(), "--subresource=status", "-p",
+                "{\"status\":{\"phase\":\"Failed\"}}");
+        return scene.awaitReason("Stalled", "FenceNeeded");
     }
 
     @Test

@@ -97,6 +97,7 @@ class AtMostOneTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void a5_an_operator_killed_between_evidence_and_finalizer_is_finished_by_the_next(Scene scene) {
         var killed = scene.active(STATEFUL_SET);
         var letGo = Breakpoints.before(Breakpoints.lettingGo());
@@ -250,6 +251,7 @@ class AtMostOneTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void two_operators_at_once_move_a_group_once(Scene scene) {
         scene.active(DEPLOYMENT);
         scene.operator();

@@ -41,6 +41,7 @@ class RecordTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.RECORDS)
     void a_node_record_made_nonsense_is_named_and_nothing_moves_until_it_is_put_right(Scene scene) {
         scene.active(STATEFUL_SET);
         var name = "node-" + scene.node(2).name();

@@ -75,6 +75,7 @@ class RelocationTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void what_cannot_be_is_refused_or_waits_and_says_why(Scene scene) {
         scene.active(STATEFUL_SET);
         scene.kubectl("cordon", "$2");
@@ -102,6 +103,7 @@ class RelocationTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void a_request_for_a_group_that_does_not_exist_waits_for_it(Scene scene) {
         scene.operator();
         ask(scene, "early", "to: $3", 3600);

@@ -105,6 +105,7 @@ class ResourcesTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void an_object_that_is_missing_or_may_not_be_read_is_named(Scene scene) {
         scene.create(GROUP + """
                   resources:
@@ -145,6 +146,7 @@ class ResourcesTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void a_label_corrected_in_the_template_counts_for_the_pod_that_waits(Scene scene) {
         scene.create(GROUP, DATABASE);
         scene.operator();

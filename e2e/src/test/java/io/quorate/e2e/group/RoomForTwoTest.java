@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class RoomForTwoTest {
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void the_third_waits_says_why_and_starts_when_room_returns(Scene scene) {
         scene.fill(3, "7");
         group(scene, "db", 0);

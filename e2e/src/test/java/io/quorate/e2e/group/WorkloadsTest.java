@@ -68,6 +68,7 @@ class WorkloadsTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void a_workload_that_is_scaled_down_is_told_from_one_that_is_missing(Scene scene) {
         scene.active(Scene.STATEFUL_SET);
 
@@ -106,6 +107,7 @@ class WorkloadsTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void a_job_that_comes_together_with_a_deployment_waits_beside_it(Scene scene) {
         scene.create(DEPLOYMENT, SampleWorkloads.JOB.replace("name: db}", "name: hook}"));
         scene.until("both wait", s -> s.pods().size() == 2 && s.pods().stream().allMatch(Scene::gated));
@@ -120,6 +122,7 @@ class WorkloadsTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void scaled_to_two_and_back_a_stateful_set_runs_the_pod_that_it_keeps(Scene scene) {
         scene.active(Scene.STATEFUL_SET);
         scene.kubectl("scale", "statefulset", "db", "--replicas=2");
@@ -156,6 +159,7 @@ class WorkloadsTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void what_is_not_to_run_yet_says_so(Scene scene) {
         scene.create(GROUP, DEPLOYMENT.replace("strategy:", "replicas: 0\n  strategy:"));
         scene.operator();
@@ -207,6 +211,7 @@ class WorkloadsTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.OPERATOR)
     void a_deployment_that_gets_the_label_later_starts_nothing_beside_what_runs(Scene scene) {
         scene.create(GROUP, DEPLOYMENT.replace("Recreate", "RollingUpdate").replace(", quorate.io/group: db}",
                 ", kwok.quorate.io/slow-stop: 'true'}").replace("containers:",

@@ -42,6 +42,7 @@ class KubectlPluginTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.CLI)
     void a_node_on_which_nothing_is_in_doubt_cannot_be_confirmed(Scene scene) {
         assertThatExceptionOfType(CommandFailed.class)
                 .isThrownBy(() -> quorate(CHECKOUT, scene.plane().adminKubeconfig().toString(), "confirm-stopped",
@@ -54,6 +55,7 @@ class KubectlPluginTest {
     }
 
     @Test
+    @Sampled(affectedBy = Area.CLI)
     void a_context_that_the_kubeconfig_has_not_is_refused(Scene scene) {
         assertThatExceptionOfType(CommandFailed.class)
                 .isThrownBy(() -> quorate(CHECKOUT, scene.plane().adminKubeconfig().toString(), "check-uninstall",
@@ -81,6 +83,7 @@ class KubectlPluginTest {
 
     /** Its kubelet asks the agent again when the pod ends. */
     @Test
+    @Sampled(affectedBy = Area.CLI)
     void quorate_is_not_to_be_uninstalled_while_a_pod_is_left_that_has_waited_for_an_agent(Scene scene) {
         try (var anybody = scene.plane().clientFor("breakglass")) {
             anybody.load(new ByteArrayInputStream(OLD.formatted(scene.namespace()).getBytes(StandardCharsets.UTF_8)))
