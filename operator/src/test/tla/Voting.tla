@@ -94,7 +94,8 @@ Grant(v, n) ==
         ELSE way' = [way EXCEPT ![n][v] = Max(@, left)] /\ UNCHANGED vote
     /\ UNCHANGED <<told, over, sealed, starts>>
 
-(* [Voter.release]: the voter unlocks because its holder no longer runs the group under the epoch of the vote. *)
+(* [Voter.release]: the voter unlocks because its holder no longer runs the group under the epoch of the vote. The
+   holder reports that itself, or the operator does, by settling this or a later epoch of the holder. *)
 Release(v) ==
     /\ lock[v] > 0 /\ word[v].who # Nobody
     /\ word[v].who \in over \/ word[v].epoch < told[word[v].who]

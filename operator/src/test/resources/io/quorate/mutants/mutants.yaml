@@ -651,7 +651,9 @@
 - {rule: a voter with a stale free vote syncs again, file: agents/AgentRegistry.java, find: "&& !connectivity.syncedAfter(v, state.agent().member())", replace: "&& false"}
 - {rule: no free vote is stale while the active node has no lease, file: agents/AgentRegistry.java, find: ".filter(state -> reports(uid, state.agent().member(), SyncRequest.GroupState::leaseHeld))", replace: ""}
 - {rule: a node that reports the loss of its lease is not isolated, file: agents/AgentRegistry.java, find: ".filter(SyncRequest.GroupState::leaseHeld)", replace: ""}
-- {rule: a permanent vote ends only when its epoch is settled, file: core/voting/Voter.java, find: "vote.holder().filter(h -> h.node().equals(settledEpochs.get(vote.epoch()))).isPresent();", replace: "true;"}
+- {rule: a permanent vote ends only when its epoch is settled, file: core/voting/Voter.java, find: "&& isSettled(settledEpochs)", replace: ""}
+- {rule: an earlier epoch of the holder does not end a permanent vote, file: core/voting/Voter.java, find: "s.getKey() >= vote.epoch() &&", replace: ""}
+- {rule: an epoch of another node does not end a permanent vote, file: core/voting/Voter.java, find: "&& s.getValue().equals(h.node())", replace: ""}
 - {rule: an expiring vote stays locked even if its epoch is settled, file: core/voting/Voter.java, find: "var holderStopped = vote.isPermanent() &&", replace: "var holderStopped ="}
 - {rule: the next holder does not inherit the lock of a settled permanent vote, file: core/voting/Voter.java, find: "holderStopped ? now : Collections", replace: "Collections"}
 - {rule: an epoch is settled only when no instance may run on its node, file: agents/AssignmentPlanner.java, find: ".filter(d -> record.unsettled(i -> i.node().equals(d.to())).isEmpty())", replace: ""}

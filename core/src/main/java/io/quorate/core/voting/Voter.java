@@ -48,8 +48,7 @@ public record Voter(PersistedVote vote, Duration lockedUntil, long highestEpoch,
         var epoch = request.epoch();
         var sameHolder = vote.isGrantedTo(request.requester());
         var renewal = sameHolder && vote.epoch() == epoch;
-        var holderStopped = vote.isPermanent()
-                && vote.holder().filter(h -> h.node().equals(settledEpochs.get(vote.epoch()))).isPresent();
+        var holderStopped = vote.isPermanent() && isSettled(settledEpochs);
         var canAdvance = vote.epoch() < epoch && (sameHolder || holderStopped || isFree(now));
         var knownEpoch = now.compareTo(highestEpochUntil) < 0 ? highestEpoch : 0;
         var refreshesHighest = request.wantsVote() && epoch >= knownEpoch;
@@ -72,6 +71,16 @@ public record Voter(PersistedVote vote, Duration lockedUntil, long highestEpoch,
                 new Voter(new PersistedVote(epoch, Optional.of(request.requester()), lock, inheritedLock),
                         nextLockedUntil, nextHighest, nextHighestUntil),
                 true);
+    }
+
+    /**
+     * Returns whether the holder's node has settled the epoch of the vote or a later one. A later one suffices because
+     * the operator settles an epoch only when no instance at all may run on its node. It is needed because the record
+     * forgets old epochs when it is rebuilt, or when its history is full.
+     */
+    private boolean isSettled(Map<Long, String> settledEpochs) {
+        return vote.holder().filter(h -> settledEpochs.entrySet().stream()
+                .anyMatch(s -> s.getKey() >= vote.epoch() && s.getValue().equals(h.node()))).isPresent();
     }
 
     /**

@@ -112,6 +112,17 @@ class VoterTest {
                 .isFalse();
     }
 
+    /** A rebuilt record knows only the latest epoch of the node that ran the group. */
+    @Test
+    void permanent_vote_ends_when_a_later_epoch_of_its_holder_is_settled() {
+        var permanent = granted.respond(request(A, 5, PersistedVote.NO_EXPIRY), at(101), Map.of()).next();
+
+        assertThat(permanent.respond(request(B, 7, LOCK), at(200), Map.of(6L, A.node())).granted()).isTrue();
+        assertThat(permanent.respond(request(B, 7, LOCK), at(200), Map.of(6L, B.node())).granted())
+                .as("an epoch of another node proves nothing about the holder")
+                .isFalse();
+    }
+
     @Test
     void restarted_voter_renews_immediately_but_refuses_others_for_a_full_lock_time() {
         var restarted = Voter.restore(granted.vote(), at(3));
