@@ -32,6 +32,8 @@ final class Recovery {
     private final SimulatedOperator operator;
     private final Wellness wellness;
     private final Set<String> broken = new HashSet<>();
+    /** The nodes whose ignored taint was removed in this round. The operator must see that before it is set again. */
+    private final Set<String> untainted = new HashSet<>();
 
     Recovery(World world, People people, SimulatedOperator operator) {
         this.world = world;
@@ -162,6 +164,7 @@ final class Recovery {
 
     /** Does what {@code Stalled} asks for; what is off comes back once nothing of it is in doubt. */
     private void person() {
+        untainted.clear();
         var doubtful = new HashSet<String>();
         for (var group : world.server.groups.keySet()) {
             var report = operator.report(group);
@@ -261,7 +264,8 @@ final class Recovery {
             world.tell(() -> "a person switches " + node + " off and takes the taint away");
             world.machines.get(node).power(false);
             world.taint(node, false);
-        } else {
+            untainted.add(node);
+        } else if (!untainted.contains(node)) {
             world.tell(() -> "a person switches " + node + " off and says so");
             world.everywhere().filter(m -> m.node.equals(node)).forEach(m -> m.power(false));
             world.taint(node, true);
