@@ -559,12 +559,14 @@
 - {rule: a live pass reads records live, file: port/cache/CachingReader.java, find: "mode.isCached() ? withOwnWrites(ConfigMap.class", replace: "true ? withOwnWrites(ConfigMap.class"}
 - {rule: a live pass reads nodes live, file: port/cache/CachingReader.java, find: "mode.isCached() ? informers().node(name)", replace: "true ? informers().node(name)"}
 - {rule: a live pass lists pods live, file: port/cache/CachingReader.java, find: "byGroup && mode.isCached()", replace: "byGroup"}
-- {rule: a live pass finds a pod without the group label, file: port/cache/CachingReader.java, find: "mode.isCached() ? Optional.empty()", replace: "true ? Optional.empty()"}
+- {rule: a live pass finds a pod without the group label, file: port/cache/CachingReader.java, find: "if (mode.isCached()) { return Optional.empty();", replace: "if (true) { return Optional.empty();"}
 - {rule: a live pass lists fences live, file: port/cache/CachingReader.java, find: "mode == ReadMode.LIVE ? list(", replace: "false ? list("}
 - {rule: a live pass after an event reads a single fence live, file: port/cache/CachingReader.java, find: "mode == ReadMode.LIVE_AFTER_EVENT", replace: "false"}
 - {rule: a created fence makes the fence list live, file: port/cache/ReconcileCache.java, find: "if (mode == ReadMode.LIVE_AFTER_EVENT)", replace: "if (false)"}
 - {rule: a shared fence list is newer than the created fence, file: port/cache/ReconcileCache.java, find: "freshness = freshness.withFences(nanoTime.getAsLong());", replace: ""}
 - {rule: a shared node read is newer than the pod deletion, file: port/cache/ReconcileCache.java, find: "freshness = freshness.withNodes(nanoTime.getAsLong());", replace: ""}
+- {rule: a node is read after each new status of its deleted pod, file: port/cache/DeletedPods.java, find: "&& earlier.status().equals(status)", replace: ""}
+- {rule: a shared node read is newer than the status of its deleted pod, file: port/cache/DeletedPods.java, find: "b - a > 0 ? b : a", replace: "a"}
 - {rule: a shared request was sent after the live pass began, file: port/cache/SingleFlight.java, find: "|| request.sentAt - since <= 0", replace: ""}
 - {rule: a shared node record was received after the live pass began, file: port/cache/NodeRecordCache.java, find: "&& v.receivedAt().getAsLong() - since >= 0", replace: ""}
 - {rule: steps are planned from live reads, file: reconcile/GroupEvaluator.java, find: "s instanceof Step.WriteRecord w && w.change() == Change.Started", replace: "true"}

@@ -93,7 +93,8 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
     public Optional<Node> node(String name) {
         return mode.isCached()
                 ? informers().node(name)
-                : get(Node.class, null, name, () -> shared.nodes.get(name, liveReadsSince(), () -> live.node(name)));
+                : get(Node.class, null, name,
+                        () -> shared.nodes.get(name, cache.nodeReadSince(name), () -> live.node(name)));
     }
 
     /** Always a new request: the caller tracks when it last saw the node's heartbeat. */
@@ -103,10 +104,13 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
     /** Empty in a cached mode, which knows only pods with the group label. A missing pod leads to a live pass. */
     @Override
     public Optional<Pod> pod(String namespace, String name) {
-        return mode.isCached()
-                ? Optional.empty()
-                : cache.results().findPod(namespace, name)
-                        .or(() -> get(Pod.class, namespace, name, () -> live.pod(namespace, name)));
+        if (mode.isCached()) {
+            return Optional.empty();
+        }
+        var pod = cache.results().findPod(namespace, name)
+                .or(() -> get(Pod.class, namespace, name, () -> live.pod(namespace, name)));
+        pod.ifPresent(cache::onLivePod);
+        return pod;
     }
 
     @Override
@@ -117,6 +121,9 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
                 : list(Pod.class, namespace, labels, () -> live.podsWithLabels(namespace, labels));
         if (byGroup) {
             cache.results().onGroupPodsListed(pods);
+            if (!mode.isCached()) {
+                cache.onLiveGroupPods(pods);
+            }
         }
         return pods;
     }

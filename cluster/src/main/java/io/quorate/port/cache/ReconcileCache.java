@@ -2,6 +2,7 @@ package io.quorate.port.cache;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.NodeFence;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class ReconcileCache {
     private final LongSupplier nanoTime;
     private final ReadResults results = new ReadResults();
     private final OwnWrites ownWrites = new OwnWrites();
+    private final DeletedPods deletedPods = new DeletedPods();
     private ReadMode mode;
     private Freshness freshness;
     private long livePassStartedAt;
@@ -127,6 +129,23 @@ public final class ReconcileCache {
     void invalidateNodes(Optional<String> node) {
         results.invalidate(key -> key.is(Node.class) && node.map(key.selector()::equals).orElse(true));
         freshness = freshness.withNodes(nanoTime.getAsLong());
+    }
+
+    /** Makes the next read of the pod's node a new request if the pod is deleted and has changed; see {@link DeletedPods}. */
+    void onLivePod(Pod pod) {
+        deletedPods.onRead(pod, nanoTime.getAsLong())
+                .ifPresent(node -> results.invalidate(new CacheKey(Node.class, null, node)::equals));
+    }
+
+    /** Like {@link #onLivePod}, for all pods with the group's label. */
+    void onLiveGroupPods(List<Pod> pods) {
+        deletedPods.retain(pods);
+        pods.forEach(this::onLivePod);
+    }
+
+    /** Returns the monotonic time after which another group must have requested the node for its response to be reused. */
+    long nodeReadSince(String node) {
+        return deletedPods.nodeReadSince(node, freshness.nodes());
     }
 
     /** Returns the earlier result of a request if the mode allows it, and otherwise fetches and stores a new one. */
