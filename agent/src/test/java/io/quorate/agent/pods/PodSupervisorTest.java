@@ -371,8 +371,12 @@ class PodSupervisorTest {
                 () -> voting.get(1).leaseHolder(GROUP).orElseThrow().lastResponses().containsKey(voting.get(2).self()));
         assertThat(supervisors.get(1).tryAdmit(pod.uid())).isEmpty();
 
-        advanceSeconds(2);
-        awaitAdmission(1);
+        Awaitility.await("the locks expire and the pod is admitted").until(() -> {
+            // Keep time moving: a request that was in flight while the clock jumped has locked its voter from then on.
+            advanceSeconds(1);
+            voting.get(1).runRound();
+            return supervisors.get(1).tryAdmit(pod.uid()).isPresent();
+        });
     }
 
     @Test
