@@ -366,9 +366,10 @@ class PodSupervisorTest {
         voting.getFirst().runRound();
         supervisors.getFirst().reconcile();
         pod.assertFrozen();
-        voting.get(1).runRound();
-        Awaitility.await("the third node has responded").until(
-                () -> voting.get(1).leaseHolder(GROUP).orElseThrow().lastResponses().containsKey(voting.get(2).self()));
+        Awaitility.await("the third node has responded").until(() -> {
+            voting.get(1).runRound();
+            return voting.get(1).leaseHolder(GROUP).orElseThrow().lastResponses().containsKey(voting.get(2).self());
+        });
         assertThat(supervisors.get(1).tryAdmit(pod.uid())).isEmpty();
 
         Awaitility.await("the locks expire and the pod is admitted").until(() -> {
