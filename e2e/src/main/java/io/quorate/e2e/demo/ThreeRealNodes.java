@@ -110,7 +110,8 @@ public final class ThreeRealNodes implements DemoStory {
         nodes.forEach(RealNode::awaitReady);
         timeline.does("Install the chart and start the operator");
         install();
-        check.becomes("An agent has connected to the operator, so new group pods need an agent to start",
+        check.becomes("The agents of all nodes have connected to the operator", this::missingAgents);
+        check.becomes("New group pods need an agent to start",
                 () -> differs("the CSIDriver", plane.kubectl("get", "csidriver", "quorate.io", "-o",
                         "jsonpath={.metadata.annotations.quorate\\.io/agents}"), "heard"));
         timeline.does("Create the group db with a StatefulSet that appends ten lines a second to a shared file");
@@ -205,6 +206,17 @@ public final class ThreeRealNodes implements DemoStory {
     private RealNode node(String name) { return nodes.get(NODES.indexOf(name)); }
 
     // What is to hold: the difference to it, "" if there is none.
+
+    /**
+     * A group skips a node whose agent has not connected yet. The operator reviews each agent's token once, when the
+     * agent first connects.
+     */
+    private String missingAgents() {
+        var connected = plane.audit().all().stream()
+                .filter(w -> w.resource().equals("tokenreviews") && w.user().contains(OPERATOR) && w.succeeded())
+                .count();
+        return connected >= NODES.size() ? "" : "only " + connected + " have connected; ";
+    }
 
     private String writesOn(String node) {
         return differs("active node", groups.activeNode(GROUP), node)

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class ThreeRealNodesTest {
 
     @Test
-    void every_statement_of_the_four_acts_holds(@TempDir Path dir) {
+    void every_statement_of_the_four_acts_holds(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
         var programs = NodePrograms.ready(System.out::println);
         var binaries = Binaries.ready(System.out::println);
         var timeline = new Timeline(System.out, Instant.now(), false);
