@@ -30,6 +30,12 @@ import java.util.stream.Collectors;
 final class SimulatedAgent {
 
     private static final Duration LONG_POLL_TIMEOUT = Duration.ofSeconds(20);
+    /**
+     * The iteration order of an immutable map differs between JVM runs, and each packet draws from the schedule's random
+     * numbers. A replaced machine and its successor have the same node name.
+     */
+    private static final Comparator<Member> SEND_ORDER = Comparator.comparing(Member::node)
+            .thenComparingLong(Member::number);
 
     private final Machine machine;
     private final AgentNetwork network;
@@ -113,7 +119,7 @@ final class SimulatedAgent {
     }
 
     private void broadcast(Assignment assignment, AgentNetwork.Packet packet) {
-        assignment.peers().entrySet().stream().sorted(Map.Entry.comparingByKey(Comparator.comparing(Member::node)))
+        assignment.peers().entrySet().stream().sorted(Map.Entry.comparingByKey(SEND_ORDER))
                 .forEach(owner -> network.send(machine, owner.getValue(), packet));
     }
 
