@@ -215,7 +215,7 @@ final class Judge {
                     .forEach(i -> kept(i.podUid(), Groups.deleting(declared)));
         }
         next.claim().filter(c -> before != null && before.held().isPresent() && next.held().isEmpty())
-                .ifPresent(c -> left(c, declared, before));
+                .ifPresent(c -> left(group, c, declared, before, next));
         next.held().ifPresent(c -> {
             var other = ran.get(declared.getMetadata().getUid() + "/" + c.epoch());
             hold(other == null || other.equals(c.node()), () -> "3 (epochs grow): epoch " + c.epoch() + " of " + group
@@ -235,12 +235,13 @@ final class Judge {
     }
 
     /** A node is left for its silence only if it has been silent, and for want of quorum only if votes are missing. */
-    private void left(Claim claim, ResourceGroup declared, GroupRecord before) {
+    private void left(String group, Claim claim, ResourceGroup declared, GroupRecord before, GroupRecord next) {
         if (writing == null) {
             return;
         }
         hold(!claim.reason().equals("NodeSilent") || foundSilent(claim.node())
-                || world.selfFencing.mayAppearIsolated(claim.node(), writing),
+                || world.selfFencing.mayAppearIsolated(claim.node(), writing)
+                || world.selfFencing.isSealedAfterIsolation(group, next, claim),
                 () -> "6 (progress): " + claim.node()
                         + " is left as silent, and it was not found to be before " + writing + " at " + world.millis);
         var votes = before.owners().stream().filter(this::there).toList();

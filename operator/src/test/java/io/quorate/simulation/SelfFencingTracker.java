@@ -2,6 +2,7 @@ package io.quorate.simulation;
 
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Evidence;
+import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +25,8 @@ final class SelfFencingTracker {
     private final Map<String, Long> lastIsolatedAt = new HashMap<>();
     /** By group, the node on which an instance was proven stopped by votes alone. */
     private final Map<String, String> selfFencedOn = new HashMap<>();
+    /** By group, when its latest claim was made. */
+    private final Map<String, Long> claimedAt = new HashMap<>();
 
     SelfFencingTracker(World world) {
         this.world = world;
@@ -58,13 +61,27 @@ final class SelfFencingTracker {
                         && ledAt >= look.startedAt() - REPORT_LIFETIME_MILLIS - ISOLATION_MILLIS).isPresent();
     }
 
+    /**
+     * Whether the claimed node lost its votes under this claim, and the claim's epoch is sealed. A seal is final, so it
+     * ends the claim however late the operator acts on it, even if the node has returned or been replaced.
+     */
+    boolean isSealedAfterIsolation(String group, GroupRecord record, Claim claim) {
+        return lastIsolatedAt.getOrDefault(claim.node(), Long.MIN_VALUE) >= claimedAt.getOrDefault(group, 0L)
+                && record.instances().stream().anyMatch(i -> i.epoch() == claim.epoch() && isSelfFenced(i));
+    }
+
+    private static boolean isSelfFenced(Instance instance) {
+        return instance.evidence().filter(e -> e.kind() == Evidence.Kind.SelfFenced).isPresent();
+    }
+
     void onStopped(String group, Instance instance) {
-        if (instance.evidence().filter(e -> e.kind() == Evidence.Kind.SelfFenced).isPresent()) {
+        if (isSelfFenced(instance)) {
             selfFencedOn.put(group, instance.node());
         }
     }
 
     void onClaimed(String group, Claim claim) {
+        claimedAt.put(group, world.millis);
         var before = selfFencedOn.remove(group);
         if (before != null && !before.equals(claim.node())) {
             world.occurred.add(Fault.SELF_FENCED);
