@@ -1,6 +1,7 @@
 package io.quorate.e2e.realnodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.e2e.cluster.ControlPlane;
@@ -18,8 +19,10 @@ import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -86,9 +89,25 @@ class AgentUpgradeTest {
         }
     }
 
-    /** The group has no fencing method, so only the agents' votes can make it ready to fail over. */
+    /**
+     * Waits until the released operator reports that the group can fail over. The group has no fencing method, so only the
+     * agents' votes can make it ready to.
+     *
+     * <p>That operator does not reconcile a running group when a missing agent syncs. If a new leader writes the status before
+     * the agents have found it, the status names them as missing for five minutes. A changed annotation triggers a
+     * reconciliation.
+     */
     private static void awaitSelfFencing(Story story) {
-        story.awaitReason("ReadyToFailOver", "SuccessorReady");
+        var polls = new AtomicInteger();
+        // The interval lets the operator write the status before the next annotation would conflict with that write.
+        await("the released operator reports SuccessorReady").atMost(Duration.ofMinutes(2)).pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(3)).untilAsserted(() -> {
+                    story.kubectl("annotate", "--overwrite", "resourcegroup/db",
+                            "example.com/poll=" + polls.incrementAndGet());
+                    assertThat(story.kubectl("get", "resourcegroup/db", "-o",
+                            "jsonpath={.status.conditions[?(@.type=='ReadyToFailOver')].reason}").strip())
+                            .isEqualTo("SuccessorReady");
+                });
     }
 
     private void awaitAgents(Story story, String tag) {
