@@ -1,14 +1,25 @@
 package io.quorate.port.objects;
 
 import io.fabric8.kubernetes.api.model.CSIPersistentVolumeSource;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimVolumeSource;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.quorate.api.v1alpha1.Names;
 import io.quorate.port.Api;
 import io.quorate.port.ApiReader;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds and deletes VolumeAttachments. They represent CSI volumes that the storage system attaches to a node and can detach
@@ -18,12 +29,14 @@ public final class Attachments {
 
     /** The CSI external-attacher adds this finalizer only if the driver really has something to detach. */
     private static final String ATTACHER_FINALIZER_PREFIX = "external-attacher/";
+    private static final List<String> READ_ONLY = List.of("ReadOnlyMany");
+    private static final Set<String> TERMINAL_PHASES = Set.of("Succeeded", "Failed");
 
     private Attachments() {}
 
     /**
-     * Returns whether deleting the VolumeAttachment cuts the pod's node off from the volume. Some drivers attach only
-     * nominally.
+     * Returns whether deleting the VolumeAttachment makes the driver detach the volume from the pod's node. Whether the storage then
+     * rejects that node's writes depends on the driver.
      */
     public static boolean isDetachable(ApiReader api, Pod pod, CSIPersistentVolumeSource volume) {
         return api.volumeAttachment(name(volume, pod))
@@ -35,11 +48,46 @@ public final class Attachments {
     /**
      * Detaches the pod's volumes from its node. Writes that are still in flight from that node no longer reach the volumes, and
      * the next node need not wait six minutes for Kubernetes to force the detach.
+     *
+     * <p>An attachment belongs to a volume and a node, so it is left alone if a pod outside the group uses the same claim there. That pod
+     * is not frozen. Volumes that no node may write are left alone too: other claims may refer to the same disk.
      */
     public static void detachAll(Api api, Pod pod) {
-        ClaimedVolumes.volumes(api, ClaimedVolumes.claims(api, pod)).map(v -> v.getSpec().getCsi())
-                .filter(Objects::nonNull)
-                .map(v -> name(v, pod)).forEach(api::deleteVolumeAttachment);
+        var claims = new HashSet<>(claimNames(pod).toList());
+        if (claims.isEmpty()) {
+            return;
+        }
+        claims.removeAll(claimsOfOtherPods(api, pod));
+        ClaimedVolumes
+                .volumes(api, ClaimedVolumes.claims(api, pod).filter(c -> claims.contains(c.getMetadata().getName())))
+                .map(PersistentVolume::getSpec).filter(v -> v.getCsi() != null && !v.getAccessModes().equals(READ_ONLY))
+                .map(v -> name(v.getCsi(), pod)).forEach(api::deleteVolumeAttachment);
+    }
+
+    /** Lists the pod's namespace and not its node, because RBAC may forbid listing pods in all namespaces. */
+    private static List<String> claimsOfOtherPods(ApiReader api, Pod pod) {
+        return api.podsWithLabels(pod.getMetadata().getNamespace(), Map.of()).stream()
+                .filter(p -> Objects.equals(p.getSpec().getNodeName(), pod.getSpec().getNodeName()))
+                .filter(p -> !p.getMetadata().getUid().equals(pod.getMetadata().getUid()) && !inSameGroup(p, pod)
+                        && !hasTerminated(p))
+                .flatMap(Attachments::claimNames).toList();
+    }
+
+    /** A pod that has the group's label but no agent volume is never frozen, so it counts as another pod. */
+    private static boolean inSameGroup(Pod other, Pod pod) {
+        var group = pod.getMetadata().getLabels().get(Names.GROUP_LABEL);
+        return group != null && group.equals(other.getMetadata().getLabels().get(Names.GROUP_LABEL))
+                && AgentCsiDriver.hasAgentVolume(other);
+    }
+
+    private static boolean hasTerminated(Pod pod) {
+        return Optional.ofNullable(pod.getStatus()).map(PodStatus::getPhase).filter(TERMINAL_PHASES::contains)
+                .isPresent();
+    }
+
+    private static Stream<String> claimNames(Pod pod) {
+        return pod.getSpec().getVolumes().stream().map(Volume::getPersistentVolumeClaim).filter(Objects::nonNull)
+                .map(PersistentVolumeClaimVolumeSource::getClaimName);
     }
 
     /** Computes the VolumeAttachment's name in the same way as kube-controller-manager. */

@@ -1,0 +1,74 @@
+package io.quorate.port.objects;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
+import io.quorate.fixture.Manifests;
+import io.quorate.port.client.KubernetesApi;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@EnableKubernetesMockClient(crud = true, https = false)
+class AttachmentsTest {
+
+    private static final String ATTACHMENT = "csi-946f65a7aa0610bfef786ad60b554921d71acb7d0a44fd44bf941d260ee3deda";
+
+    KubernetesClient client;
+
+    /** The columns describe the volume and a second pod. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # mode,        group,  node, claim, phase,     stays attached
+            ReadWriteOnce, backup, w1,   data,  Running,   true
+            ReadWriteOnce, backup, w1,   data,  Succeeded, false
+            ReadWriteOnce, backup, w2,   data,  Running,   false
+            ReadWriteOnce, backup, w1,   other, Running,   false
+            ReadWriteOnce, db,     w1,   data,  Running,   false
+            ReadOnlyMany,  backup, w2,   other, Running,   true
+            """)
+    void a_volume_stays_attached_if_a_pod_that_is_not_frozen_may_use_it(String mode, String group, String node,
+            String claim,
+            String phase, boolean staysAttached) {
+        client.resource(Manifests.read("""
+                apiVersion: v1
+                kind: PersistentVolume
+                metadata: {name: disk}
+                spec: {accessModes: [%s], csi: {driver: disk.example.com, volumeHandle: vol-1}}
+                """.formatted(mode), PersistentVolume.class)).create();
+        client.resource(Manifests.read("""
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {namespace: shop, name: data}
+                spec: {volumeName: disk}
+                """, PersistentVolumeClaim.class)).create();
+        client.resource(Manifests.read("""
+                apiVersion: storage.k8s.io/v1
+                kind: VolumeAttachment
+                metadata: {name: %s}
+                """.formatted(ATTACHMENT), VolumeAttachment.class)).create();
+        createPod("second", group, node, claim, phase);
+
+        Attachments.detachAll(new KubernetesApi(client, "quorate-system"),
+                createPod("db-0", "db", "w1", "data", "Running"));
+
+        assertThat(client.storage().v1().volumeAttachments().list().getItems()).hasSize(staysAttached ? 1 : 0);
+    }
+
+    private Pod createPod(String name, String group, String node, String claim, String phase) {
+        return client.resource(Manifests.read("""
+                apiVersion: v1
+                kind: Pod
+                metadata: {namespace: shop, name: %s, labels: {quorate.io/group: %s}}
+                spec:
+                  nodeName: %s
+                  containers: [{name: app}]
+                  volumes: [{name: data, persistentVolumeClaim: {claimName: %s}}, {name: votes, csi: {driver: quorate.io}}]
+                status: {phase: %s}
+                """.formatted(name, group, node, claim, phase), Pod.class)).create();
+    }
+}
