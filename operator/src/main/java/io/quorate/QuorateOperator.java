@@ -107,7 +107,8 @@ public final class QuorateOperator implements AutoCloseable {
         var groupRecords = new GroupRecords(api, clock);
         var nodeRecords = new NodeRecords(api, settings.namespace());
         var observer = new Observer(api, clock, heartbeats, groupRecords, nodeRecords, settings.kubelets(),
-                settings.nodeDownAfter(), eventSources::hasRelocations, eventSources::remediation, said);
+                settings.nodeDownAfter(), eventSources::hasRelocations, eventSources::remediation, said,
+                settings.sharedVolumes());
         var reporter = new Reporter(api, clock, events);
         operator = new Operator(overrider -> {
             overrider.withKubernetesClient(client).withCloseClientOnStop(false)

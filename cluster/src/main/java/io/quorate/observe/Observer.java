@@ -80,6 +80,7 @@ public final class Observer {
     private final Duration downAfter;
     private final Function<String, Optional<String>> remediations;
     private final Agents agents;
+    private final SharedVolumes sharedVolumes;
 
     /**
      * @param live serves the gate check and the node loads, whose results all groups share
@@ -89,8 +90,9 @@ public final class Observer {
     public Observer(Api live, Clock clock, Heartbeats heartbeats, GroupRecords groupRecords,
             NodeRecords nodeRecords,
             Set<String> kubelets, Duration downAfter, Predicate<ResourceGroup> relocated,
-            Function<String, Optional<String>> remediations, Agents agents) {
+            Function<String, Optional<String>> remediations, Agents agents, SharedVolumes sharedVolumes) {
         this.agents = agents;
+        this.sharedVolumes = sharedVolumes;
         this.clock = clock;
         this.heartbeats = heartbeats;
         podTimes = new PodTimes(heartbeats);
@@ -162,7 +164,7 @@ public final class Observer {
                 fit(namespace, made, others),
                 new SurroundingsReading(api, readiness).of(group, declared, record, seen.sights.values(), asked,
                         testimony(declared.uid(), record, pods), record.mandate().filter(m -> !m.isWithdrawn())
-                                .map(_ -> SharedVolumes.of(api, pods)).orElse(Set.of()),
+                                .map(_ -> sharedVolumes.of(api, pods)).orElse(Map.of()),
                         refusing, now));
         return Optional.of(new Observation(group, quorums.answered(state, group, seen.nodes), recorded.uid(),
                 recorded.version(), Map.copyOf(seen.versions), asked));

@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Reads what a group depends on beyond its own nodes and pods; a group that declares no such thing costs no read. */
 final class SurroundingsReading {
@@ -34,7 +33,7 @@ final class SurroundingsReading {
     }
 
     Surroundings of(ResourceGroup group, Declaration declared, GroupRecord record, Collection<ObservedNode> nodes,
-            List<Relocation> asked, AgentObservations testimony, Set<String> shared, Optional<String> refusing,
+            List<Relocation> asked, AgentObservations testimony, Map<String, String> shared, Optional<String> refusing,
             Instant now) {
         var readiness = new HashMap<String, Readiness>();
         var wrong = objects(group, readiness, record.finished());

@@ -34,6 +34,7 @@ import io.quorate.core.state.Surroundings.Readiness;
 import io.quorate.fixture.FakeInformerCache;
 import io.quorate.fixture.Manifests;
 import io.quorate.observe.heartbeat.Heartbeats;
+import io.quorate.observe.workload.SharedVolumes;
 import io.quorate.port.Api;
 import io.quorate.port.cache.CachingApi;
 import io.quorate.port.cache.ReconcileCache;
@@ -96,7 +97,8 @@ class ObserverTest {
 
     private Observer observer(Api asked) {
         return new Observer(asked, Clock.systemUTC(), heartbeats, groupRecords, nodeRecords,
-                Set.of("kubelet"), Duration.ofSeconds(20), g -> true, n -> Optional.empty(), Agents.NONE);
+                Set.of("kubelet"), Duration.ofSeconds(20), g -> true, n -> Optional.empty(), Agents.NONE,
+                SharedVolumes.DEFAULT);
     }
 
     private GroupState observe() { return observer.observe(livePass(), "shop", "db").orElseThrow().state(); }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the group of a situation depends on beyond its own nodes and pods. */
@@ -32,7 +33,8 @@ final class GivenSurroundings {
                 Given.texts(root.path("relocations")).stream().map(GivenSurroundings::relocation).toList(),
                 GivenVotes.observations(Given.texts(root.path("agents")), root.path("record").path("epoch").asLong(),
                         Given.texts(root.path("group").path("nodes"))),
-                Set.copyOf(Given.texts(root.path("shared"))),
+                root.path("shared").propertyStream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().asText())),
                 Optional.ofNullable(root.get("wrong")).map(JsonNode::asText),
                 Optional.ofNullable(root.get("refusing")).map(JsonNode::asText));
     }

@@ -201,7 +201,7 @@ final class Invariants {
         var around = state.surroundings();
         return before.mandate().filter(m -> m.pods().contains(pod)).flatMap(VotingRecord::config)
                 .filter(l -> around.testimony().sealedConfig().filter(l::equals).isPresent()).isPresent()
-                && (!around.shared().contains(pod) && !state.declared().fencing().named()
+                && (!around.shared().containsKey(pod) && !state.declared().fencing().named()
                         || state.declared().accepts(Evidence.Kind.SelfFenced));
     }
 

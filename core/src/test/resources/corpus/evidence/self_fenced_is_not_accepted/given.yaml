@@ -11,4 +11,4 @@ record:
 pods:
   db-0: on n202, held, epoch 1, deleted, running
 agents: [sealed]
-shared: [db-0]
+shared: {db-0: volume data has the access mode ReadWriteMany}

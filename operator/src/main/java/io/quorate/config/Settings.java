@@ -1,6 +1,7 @@
 package io.quorate.config;
 
 import io.quorate.observe.policy.Durations;
+import io.quorate.observe.workload.SharedVolumes;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
@@ -20,15 +21,17 @@ import java.util.stream.Collectors;
  *            node not heard of since the API server could be reached
  * @param fenceShare how many nodes of a zone may be fenced within a minute, in percent, two at least
  * @param kubelets field managers whose word on a pod's status is a kubelet's
+ * @param sharedVolumes tells which volumes keep a group from accepting self-fencing by default
  */
 public record Settings(String namespace, Set<String> watched, Optional<String> leaseName, Duration nodeDownAfter,
-        Duration massSilenceDelay, int fenceShare, Set<String> kubelets) {
+        Duration massSilenceDelay, int fenceShare, Set<String> kubelets, SharedVolumes sharedVolumes) {
 
     /** A kubelet renews its Lease every 10 s; two seconds more are late, not lost. */
     static final Duration SHORTEST = Duration.ofSeconds(12);
     static final Duration LONGEST = Duration.ofHours(1);
     /** Names of namespaces and, here, of Leases. */
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
+    private static final Pattern CSI_DRIVER = Pattern.compile("[A-Za-z0-9]([-.A-Za-z0-9]{0,61}[A-Za-z0-9])?");
 
     public Settings {
         watched = Set.copyOf(watched);
@@ -56,7 +59,15 @@ public record Settings(String namespace, Set<String> watched, Optional<String> l
         return new Settings(namespace, watched, Optional.of(lease).filter(name -> !name.isEmpty()),
                 duration(env, "QUORATE_NODE_DOWN_AFTER", "20s", SHORTEST, "12s"),
                 duration(env, "QUORATE_MASS_SILENCE_DELAY", "60s", Duration.ZERO, "0s"),
-                percent(env, "QUORATE_FENCE_SHARE", "30"), kubelets);
+                percent(env, "QUORATE_FENCE_SHARE", "30"), kubelets, sharedVolumes(env));
+    }
+
+    private static SharedVolumes sharedVolumes(Map<String, String> env) {
+        var name = "QUORATE_EXCLUSIVE_DRIVERS";
+        var drivers = words(env, name, String.join(",", SharedVolumes.DEFAULT.exclusiveDrivers()));
+        check(drivers.stream().allMatch(CSI_DRIVER.asMatchPredicate()), name, env.get(name),
+                "is not a list of CSI driver names; use a list such as ebs.csi.aws.com,disk.csi.azure.com");
+        return new SharedVolumes(drivers);
     }
 
     private static void check(boolean good, String name, String value, String remedy) {

@@ -3,6 +3,7 @@ package io.quorate.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.observe.workload.SharedVolumes;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -16,9 +17,18 @@ class SettingsTest {
     @Test
     void without_variables_the_settings_are_those_of_the_chart() {
         assertThat(Settings.from(Map.of())).isEqualTo(new Settings("quorate-system", Set.of(), Optional.of("quorate"),
-                Duration.ofSeconds(20), Duration.ofMinutes(1), 30, Set.of("kubelet", "k3s", "kubelite")));
+                Duration.ofSeconds(20), Duration.ofMinutes(1), 30, Set.of("kubelet", "k3s", "kubelite"),
+                SharedVolumes.DEFAULT));
         assertThat(Settings.port(Map.of())).isEqualTo(8080);
         assertThat(Settings.webhookPort(Map.of())).isEmpty();
+    }
+
+    @Test
+    void the_exclusive_drivers_replace_the_default_and_may_be_none() {
+        assertThat(Settings.from(Map.of("QUORATE_EXCLUSIVE_DRIVERS", "a.example.com, b")).sharedVolumes()
+                .exclusiveDrivers())
+                .containsExactlyInAnyOrder("a.example.com", "b");
+        assertThat(Settings.from(Map.of("QUORATE_EXCLUSIVE_DRIVERS", "")).sharedVolumes().exclusiveDrivers()).isEmpty();
     }
 
     @Test
@@ -27,7 +37,7 @@ class SettingsTest {
                 "QUORATE_LEASE_NAME", "", "QUORATE_NODE_DOWN_AFTER", "1m30s", "QUORATE_KUBELET_MANAGERS",
                 "kubelet,kwok", "QUORATE_MASS_SILENCE_DELAY", "0s", "QUORATE_FENCE_SHARE", "100")))
                 .isEqualTo(new Settings("ops", Set.of("shop", "web"), Optional.empty(), Duration.ofSeconds(90),
-                        Duration.ZERO, 100, Set.of("kubelet", "kwok")));
+                        Duration.ZERO, 100, Set.of("kubelet", "kwok"), SharedVolumes.DEFAULT));
     }
 
     @ParameterizedTest
@@ -56,6 +66,7 @@ class SettingsTest {
             QUORATE_WATCH_NAMESPACES | shop;web   | is not a list of namespace names; use a list such as shop,web
             QUORATE_WATCH_NAMESPACES | shop,Web   | is not a list of namespace names; use a list such as shop,web
             QUORATE_LEASE_NAME       | my lease   | is not a valid Lease name; use a name such as quorate, or an empty value to disable leader election
+            QUORATE_EXCLUSIVE_DRIVERS | *.com     | is not a list of CSI driver names; use a list such as ebs.csi.aws.com,disk.csi.azure.com
             QUORATE_KUBELET_MANAGERS | ''         | lists no field manager; use a name such as kubelet
             QUORATE_KUBELET_MANAGERS | ,          | lists no field manager; use a name such as kubelet
             """)

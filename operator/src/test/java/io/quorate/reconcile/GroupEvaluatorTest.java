@@ -14,6 +14,7 @@ import io.quorate.fixture.FakeInformerCache;
 import io.quorate.fixture.Manifests;
 import io.quorate.observe.Observer;
 import io.quorate.observe.heartbeat.Heartbeats;
+import io.quorate.observe.workload.SharedVolumes;
 import io.quorate.port.cache.ReadMode;
 import io.quorate.port.cache.SharedReads;
 import io.quorate.port.client.KubernetesApi;
@@ -59,7 +60,7 @@ class GroupEvaluatorTest {
         var nodeRecords = new NodeRecords(api, "quorate-system");
         var observer = new Observer(api, clock, heartbeats,
                 groupRecords, nodeRecords, Set.of("kubelet"), DOWN_AFTER, g -> relocated,
-                n -> Optional.empty(), Agents.NONE);
+                n -> Optional.empty(), Agents.NONE, SharedVolumes.DEFAULT);
         reporter = new Reporter(api, clock, new Events(api, clock));
         evaluator = new GroupEvaluator(reads, observer, reporter, nanoTime::get, heartbeats::sighted, permits);
         actor = new Actor(api, groupRecords, nodeRecords, "quorate-system", clock, Agents.NONE);

@@ -13,6 +13,7 @@ import io.quorate.observe.Observer;
 import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.observe.node.BrakeReading;
 import io.quorate.observe.node.FenceReading;
+import io.quorate.observe.workload.SharedVolumes;
 import io.quorate.port.ApiException;
 import io.quorate.port.cache.CachingApi;
 import io.quorate.port.cache.ReadMode;
@@ -98,7 +99,7 @@ final class SimulatedOperator {
         var groupRecords = new GroupRecords(connection, clock);
         var nodeRecords = new NodeRecords(connection, World.SYSTEM);
         var observer = new Observer(connection, clock, heartbeats, groupRecords, nodeRecords, Set.of(Shapes.KUBELET),
-                DOWN_AFTER, informers::hasRelocations, informers::remediation, agents);
+                DOWN_AFTER, informers::hasRelocations, informers::remediation, agents, SharedVolumes.DEFAULT);
         actor = new Actor(connection, groupRecords, nodeRecords, World.SYSTEM, clock, agents);
         var events = new Events(connection, clock);
         reporter = new Reporter(connection, clock, events);

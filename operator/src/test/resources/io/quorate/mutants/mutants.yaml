@@ -667,7 +667,9 @@
 - {rule: only what its node halts has stopped without votes, file: core/owners/Situation.java, find: "m -> m.guards(instance)", replace: "_ -> true"}
 - {rule: a voting record of another epoch guards nothing, file: core/record/VotingRecord.java, find: "epoch == instance.epoch() &&", replace: ""}
 - {rule: only the licence that the record tells of proves anything, file: core/owners/Situation.java, find: "record.mandate().flatMap(VotingRecord::config).equals(licence) &&", replace: ""}
-- {rule: late writes to a volume that others write have to be accepted, file: core/owners/Situation.java, find: "&& !state.surroundings().shared().contains(instance.podUid())", replace: ""}
+- {rule: late writes to a volume that others write have to be accepted, file: core/owners/Situation.java, find: "&& !state.surroundings().shared().containsKey(instance.podUid())", replace: ""}
+- {rule: only the volumes of listed drivers are exclusive, file: observe/workload/SharedVolumes.java, find: "!exclusiveDrivers.contains(csi.getDriver())", replace: "false"}
+- {rule: a ReadWriteMany volume is shared, file: observe/workload/SharedVolumes.java, find: "volume.getAccessModes().contains(READ_WRITE_MANY)", replace: "false"}
 - {rule: a volume that another pod on the node uses stays attached, file: port/objects/Attachments.java, find: "claims.removeAll(claimsOfOtherPods(api, pod));", replace: ""}
 - {rule: who asks for a fence gets no proof by votes, file: core/owners/Situation.java, find: "!declared().fencing().named()", replace: "declared().accepts(Evidence.Kind.NodeFenced)"}
 - {rule: what may go on is not deleted for a kubelet that fell silent with its votes, file: core/owners/Situation.java, find: "state.downAfter().plus(AGENT_FOLLOWS)", replace: "Duration.ZERO"}

@@ -6,38 +6,74 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.quorate.port.ApiReader;
 import io.quorate.port.objects.AgentCsiDriver;
 import io.quorate.port.objects.Attachments;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
- * Finds the pods with a volume that two nodes could write at the same time. A volume is exclusive only if it is local to a
- * node, or attached to a single node. A volume whose claim or PersistentVolume is missing counts as shared.
+ * Finds the pods with a volume that two nodes could write at the same time. A volume is exclusive only if it is local to a node, or
+ * attached to a single node by one of the exclusive drivers. A volume whose claim or PersistentVolume is missing counts as shared.
+ *
+ * @param exclusiveDrivers the CSI drivers whose storage rejects a node's writes once the volume is detached from that node. The API
+ *     does not show this: Ceph's drivers have VolumeAttachments too, but by default keep serving the old node
  */
-public final class SharedVolumes {
+public record SharedVolumes(Set<String> exclusiveDrivers) {
+
+    /** Uses the default of the chart value {@code fencing.exclusiveDrivers}: block devices that a hypervisor attaches to a machine. */
+    public static final SharedVolumes DEFAULT = new SharedVolumes(Set.of("ebs.csi.aws.com", "pd.csi.storage.gke.io",
+            "disk.csi.azure.com", "cinder.csi.openstack.org", "csi.hetzner.cloud", "dobs.csi.digitalocean.com",
+            "csi.vsphere.vmware.com"));
 
     private static final String READ_WRITE_MANY = "ReadWriteMany";
 
-    private SharedVolumes() {}
-
-    /** Returns the UIDs of those pods. {@code ObjectTrimmer} must already have removed their unshared inline volumes. */
-    public static Set<String> of(ApiReader api, List<Pod> pods) {
-        return pods.stream().filter(p -> p.getSpec().getVolumes().stream().anyMatch(v -> isShared(api, p, v)))
-                .map(p -> p.getMetadata().getUid()).collect(Collectors.toSet());
+    public SharedVolumes {
+        exclusiveDrivers = Set.copyOf(exclusiveDrivers);
     }
 
-    private static boolean isShared(ApiReader api, Pod pod, Volume volume) {
+    /**
+     * Returns, by pod UID, a clause that names the pod's first shared volume and says why it is shared. {@code ObjectTrimmer} must
+     * already have removed the pods' unshared inline volumes.
+     */
+    public Map<String, String> of(ApiReader api, List<Pod> pods) {
+        var reasons = new HashMap<String, String>();
+        for (var pod : pods) {
+            pod.getSpec().getVolumes().stream().filter(v -> !AgentCsiDriver.isAgentVolume(v))
+                    .flatMap(v -> whyShared(api, pod, v).map(why -> "volume " + v.getName() + " " + why).stream())
+                    .findFirst().ifPresent(reason -> reasons.put(pod.getMetadata().getUid(), reason));
+        }
+        return reasons;
+    }
+
+    private Optional<String> whyShared(ApiReader api, Pod pod, Volume volume) {
         var claim = volume.getPersistentVolumeClaim();
-        return claim == null
-                ? !AgentCsiDriver.isAgentVolume(volume)
-                : api.persistentVolumeClaim(pod.getMetadata().getNamespace(), claim.getClaimName())
-                        .map(c -> c.getSpec().getVolumeName()).flatMap(api::persistentVolume)
-                        .filter(v -> isExclusive(api, pod, v.getSpec())).isEmpty();
+        if (claim == null) {
+            return Optional.of("is a writable inline volume that other nodes can mount");
+        }
+        return api.persistentVolumeClaim(pod.getMetadata().getNamespace(), claim.getClaimName())
+                .map(c -> c.getSpec().getVolumeName()).flatMap(api::persistentVolume)
+                .map(v -> whyShared(api, pod, v.getSpec()))
+                .orElse(Optional.of("has no bound PersistentVolume"));
     }
 
-    private static boolean isExclusive(ApiReader api, Pod pod, PersistentVolumeSpec volume) {
-        return volume.getHostPath() != null || volume.getLocal() != null
-                || !volume.getAccessModes().contains(READ_WRITE_MANY) && volume.getCsi() != null
-                        && Attachments.isDetachable(api, pod, volume.getCsi());
+    private Optional<String> whyShared(ApiReader api, Pod pod, PersistentVolumeSpec volume) {
+        if (volume.getHostPath() != null || volume.getLocal() != null) {
+            return Optional.empty();
+        }
+        if (volume.getAccessModes().contains(READ_WRITE_MANY)) {
+            return Optional.of("has the access mode " + READ_WRITE_MANY);
+        }
+        var csi = volume.getCsi();
+        if (csi == null) {
+            return Optional.of("is not a CSI volume, so Quorate cannot detach it");
+        }
+        if (!exclusiveDrivers.contains(csi.getDriver())) {
+            return Optional.of("uses the CSI driver " + csi.getDriver()
+                    + ", which the chart value fencing.exclusiveDrivers does not list");
+        }
+        return Attachments.isDetachable(api, pod, csi)
+                ? Optional.empty()
+                : Optional.of("has no VolumeAttachment that its driver would detach");
     }
 }

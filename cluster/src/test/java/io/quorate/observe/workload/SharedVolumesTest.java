@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.quorate.fixture.Manifests;
 import io.quorate.port.client.KubernetesApi;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +22,7 @@ class SharedVolumesTest {
     KubernetesClient client;
 
     /** Reads the pod as the operator does, which trims its unshared inline volumes. */
-    private boolean isShared(String volume) {
+    private Map<String, String> shared(SharedVolumes volumes, String volume) {
         client.resource(Manifests.read("""
                 apiVersion: v1
                 kind: Pod
@@ -29,7 +30,12 @@ class SharedVolumesTest {
                 spec: {nodeName: w1, containers: [{name: db}], volumes: [{name: data, %s}]}
                 """.formatted(volume), Pod.class)).create();
         var api = new KubernetesApi(client, "quorate-system");
-        return !SharedVolumes.of(api, api.podsWithLabels("shop", Map.of("app", "db"))).isEmpty();
+        return volumes.of(api, api.podsWithLabels("shop", Map.of("app", "db")));
+    }
+
+    private boolean isShared(String volume) {
+        return !shared(new SharedVolumes(Set.of("disk.example.com", "files.example.com", "unknown.example.com")),
+                volume).isEmpty();
     }
 
     @ParameterizedTest
@@ -58,6 +64,21 @@ class SharedVolumesTest {
             """)
     void a_claimed_volume_is_shared_unless_it_is_local_or_attached_to_one_node(String mode, String source,
             boolean shared) {
+        createClaim(mode, source);
+
+        assertThat(isShared("persistentVolumeClaim: {claimName: data}")).isEqualTo(shared);
+    }
+
+    /** The volume has an attachment with the attacher's finalizer, as those of Ceph RBD have. */
+    @Test
+    void a_volume_of_a_driver_that_is_not_listed_is_shared_and_the_reason_names_the_driver() {
+        createClaim("ReadWriteOnce", "csi: {driver: disk.example.com, volumeHandle: v}");
+
+        assertThat(shared(SharedVolumes.DEFAULT, "persistentVolumeClaim: {claimName: data}").values()).containsExactly(
+                "volume data uses the CSI driver disk.example.com, which the chart value fencing.exclusiveDrivers does not list");
+    }
+
+    private void createClaim(String mode, String source) {
         createAttachment("csi-964e509f1603063fd701b90fb34bdff3ceba797077c1304e588bb18f8dc5ac69",
                 "external-attacher/disk-example-com");
         createAttachment("csi-90b94ce40b34a80e4d3f37046b0bce5c5a63e98250c27f6c728cf01e5bef886c");
@@ -73,8 +94,6 @@ class SharedVolumesTest {
                 metadata: {namespace: shop, name: data}
                 spec: {volumeName: disk}
                 """, PersistentVolumeClaim.class)).create();
-
-        assertThat(isShared("persistentVolumeClaim: {claimName: data}")).isEqualTo(shared);
     }
 
     @Test

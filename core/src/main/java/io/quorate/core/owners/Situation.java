@@ -248,7 +248,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
     public boolean guarded(Instance instance) {
         return record.mandate().filter(m -> m.guards(instance)).isPresent()
                 && (declared().accepts(Evidence.Kind.SelfFenced) || !declared().fencing().named()
-                        && pod(instance).isPresent() && !state.surroundings().shared().contains(instance.podUid()));
+                        && pod(instance).isPresent() && !state.surroundings().shared().containsKey(instance.podUid()));
     }
 
     private boolean halted(Instance instance, Optional<VotingConfig> licence) {

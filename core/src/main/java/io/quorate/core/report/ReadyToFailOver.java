@@ -94,9 +94,11 @@ final class ReadyToFailOver {
         var testimony = s.state().surroundings().testimony();
         if (Lists.any(s.record().unsettled(),
                 i -> s.record().mandate().filter(m -> m.guards(i)).isPresent() && !s.guarded(i))) {
-            return " Or add SelfFenced to spec.fencing.evidence" + (s.state().surroundings().shared().isEmpty()
-                    ? ", so that the agents can prove the stop."
-                    : ", if delayed writes cannot harm the group's shared volumes.");
+            return " Or add SelfFenced to spec.fencing.evidence" + s.state().surroundings().shared().values().stream()
+                    .sorted().findFirst()
+                    .map(why -> ", if delayed writes from the old node cannot harm your data. They are possible because "
+                            + why + ".")
+                    .orElse(", so that the agents can prove the stop.");
         }
         if (!testimony.allAgentsAvailable()) {
             return testimony.unavailableAgents().isEmpty()

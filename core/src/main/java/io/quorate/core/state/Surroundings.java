@@ -19,16 +19,16 @@ import java.util.Set;
  * @param rivals groups of a higher priority that look for a place, too
  * @param relocations moves asked for by hand, oldest first
  * @param testimony what the agents of its nodes say
- * @param shared uids of pods with a volume that two nodes can write
+ * @param shared by pod UID: which of its volumes two nodes can write, and why
  * @param wrong an expression that cannot be evaluated: its field, why, and the remedy
  * @param refusing what takes no new pod at the moment, whoever makes it, in its own words
  */
 public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Readiness> sufficient,
         Optional<CalendarWindow> window, Map<String, Other> others, List<Rival> rivals, List<Relocation> relocations,
-        AgentObservations testimony, Set<String> shared, Optional<String> wrong, Optional<String> refusing) {
+        AgentObservations testimony, Map<String, String> shared, Optional<String> wrong, Optional<String> refusing) {
 
     public static final Surroundings NONE = new Surroundings(Map.of(), Map.of(), Optional.empty(), Map.of(), List.of(),
-            List.of(), AgentObservations.NONE, Set.of(), Optional.empty(), Optional.empty());
+            List.of(), AgentObservations.NONE, Map.of(), Optional.empty(), Optional.empty());
 
     /**
      * A verdict of somebody else, with its reason.
@@ -98,7 +98,7 @@ public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Read
         others = Collections.unmodifiableMap(new HashMap<>(others));
         rivals = List.copyOf(rivals);
         relocations = List.copyOf(relocations);
-        shared = Set.copyOf(shared);
+        shared = Map.copyOf(shared);
     }
 
     public Other other(String group) { return others.getOrDefault(group, Other.NONE); }

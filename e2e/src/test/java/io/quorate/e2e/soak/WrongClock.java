@@ -3,6 +3,7 @@ package io.quorate.e2e.soak;
 import io.fabric8.kubernetes.client.Config;
 import io.quorate.QuorateOperator;
 import io.quorate.config.Settings;
+import io.quorate.observe.workload.SharedVolumes;
 import io.quorate.port.client.Connection;
 import java.time.Clock;
 import java.time.Duration;
@@ -17,7 +18,7 @@ final class WrongClock {
     /** Takes the operator's namespace, the one that it looks after, and by how many seconds it is ahead. */
     public static void main(String[] args) throws InterruptedException {
         var settings = new Settings(args[0], Set.of(args[1]), Optional.of("quorate"), Soak.DOWN_AFTER, Soak.DELAY, 30,
-                Set.of("kubelet", "kwok"));
+                Set.of("kubelet", "kwok"), SharedVolumes.DEFAULT);
         var clock = Clock.offset(Clock.systemUTC(), Duration.ofSeconds(Long.parseLong(args[2])));
         try (var client = Connection.to(Config.autoConfigure(null)).build();
                 var operator = new QuorateOperator(client, settings, clock)) {
