@@ -605,6 +605,9 @@
 - {rule: a seal quorum overlaps every majority, file: core/voting/VotingConfig.java, find: "count(votes) > voters.size() - majority()", replace: "count(votes) >= voters.size() - majority()"}
 - {rule: a duplicate vote does not count, file: core/voting/VotingConfig.java, find: "voters.stream().filter(votes::contains).count()", replace: "votes.size()"}
 - {rule: the lock time is longer than the hold time, file: core/voting/LeaseTiming.java, find: "hold.plus(MARGIN)", replace: "hold"}
+- {rule: the usable hold allows for a slow clock on the holder, file: core/voting/LeaseTiming.java, find: ".multipliedBy(11).dividedBy(12)", replace: ""}
+- {rule: the usable hold allows for a fast clock on the voter, file: core/voting/LeaseTiming.java, find: ".multipliedBy(12).dividedBy(13)", replace: ""}
+- {rule: a permit ends with the usable hold, file: wire/Assignment.java, find: "LeaseHolder::runsUntil", replace: "LeaseHolder::expiresAt"}
 - {rule: a holder without a lease yields to a higher epoch, file: core/voting/LeaseHolder.java, find: "&& (highestEpoch <= config.epoch() || now.compareTo(expiresAt()) < 0)", replace: ""}
 - {rule: a vote counts from its own request, file: core/voting/LeaseHolder.java, find: "pendingRequests.get(number)", replace: "pendingRequests.values().stream().findFirst().orElse(null)"}
 - {rule: a released epoch cannot be resumed, file: core/voting/LeaseHolder.java, find: "return other.epoch() > config.epoch()", replace: "return !other.equals(config)"}

@@ -93,7 +93,7 @@ public record Assignment(String groupUid, String name, String key, Map<Member, I
      */
     public Optional<Permit> permit(String bootId, Optional<LeaseHolder> holder, boolean permanent) {
         var expiresAt = config.isPresent() && !permanent
-                ? holder.filter(h -> h.config().epoch() == epoch).map(LeaseHolder::expiresAt)
+                ? holder.filter(h -> h.config().epoch() == epoch).map(LeaseHolder::runsUntil)
                 : Optional.of(config.isEmpty() ? Permit.UNLIMITED : Permit.PERMANENT).filter(_ -> !pods.isEmpty());
         return expiresAt.map(t -> new Permit(groupUid, epoch, bootId, t, false));
     }

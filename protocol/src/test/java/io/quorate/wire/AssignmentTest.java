@@ -89,7 +89,7 @@ class AssignmentTest {
 
         var next = assignment(true, 0, "db-0").nextPermit("db-0", permanent, noLease, NOW);
 
-        assertThat(next).contains(permit(6, NOW.plusSeconds(29)));
+        assertThat(next).contains(permit(6, NOW.plusSeconds(25)));
         assertThat(assignment(true, 0, "db-0").nextPermit("db-0", next.get(), noLease, NOW.plusSeconds(1)))
                 .as("the grace period is not extended")
                 .isEmpty();
@@ -116,5 +116,14 @@ class AssignmentTest {
                 .contains(permit(7, Duration.ZERO));
         assertThat(assignment(false, 0).permit(BOOT, Optional.empty(), false))
                 .as("the group is assigned to another node").isEmpty();
+    }
+
+    @Test
+    void permit_ends_early_enough_for_drifting_clocks() {
+        var holder = LeaseHolder.of(config(7)).recordRequest(1, NOW).recordResponse(1, new Member("w1", 1), true, 7)
+                .recordResponse(1, new Member("w2", 2), true, 7);
+
+        assertThat(assignment(true, 0, "db-0").permit(BOOT, Optional.of(holder), false))
+                .contains(permit(7, NOW.plusMillis(7544)));
     }
 }

@@ -8,7 +8,7 @@ import java.util.function.BinaryOperator;
 
 /**
  * The requesting side of the quorum lease: the state of the node that is assigned to run a group. The node may run the
- * group until {@link #expiresAt}.
+ * group until {@link #runsUntil}.
  *
  * <p>All times are readings of this node's clock, counted from boot.
  *
@@ -129,6 +129,12 @@ public record LeaseHolder(VotingConfig config, boolean released, Map<Long, Durat
         return config.voters().stream().filter(grants::containsKey)
                 .map(v -> grants.get(v).plus(config.timing().hold()))
                 .sorted(Comparator.reverseOrder()).skip(config.majority() - 1L).findFirst().orElse(Duration.ZERO);
+    }
+
+    /** Returns the time until which the group's pods may run, or zero if no majority has voted. It allows for clock drift. */
+    public Duration runsUntil() {
+        var expiry = expiresAt();
+        return expiry.isZero() ? expiry : expiry.minus(config.timing().hold()).plus(config.timing().usableHold());
     }
 
     /** Keeps the later of two values, so that a reordered response never replaces a newer one. */

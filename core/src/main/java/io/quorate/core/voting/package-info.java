@@ -30,8 +30,8 @@
  * <h2>Assumptions</h2>
  * <ul>
  * <li>Every time is a reading of the node's own monotonic clock, counted from boot. Clocks need not be synchronized,
- *     but their rates differ by at most 3 %. A paused virtual machine whose clock stops breaks this assumption.
- * <li>The holder freezes the cgroups within one second after its lease expires.
+ *     but each runs within a twelfth (8.3 %) of the true rate. A paused virtual machine whose clock stops breaks this assumption.
+ * <li>The holder freezes the cgroups within one second after {@link LeaseHolder#runsUntil}.
  * <li>A node persists its {@link VoterState} before it sends a message that depends on it. A node that loses this state
  *     returns as a different {@link Member}.
  * <li>Messages may be lost, delayed, duplicated or reordered, and agents may crash and restart. They do not lie: the

@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * A randomized discrete-event simulation of the quorum lease. During the fault phase, clocks drift by up to 1 %,
+ * A randomized discrete-event simulation of the quorum lease. During the fault phase, clocks may drift by a twelfth,
  * messages are lost, delayed and duplicated, nodes are partitioned, agents restart, machines reboot, a disk is lost,
  * and two machines may share a name. Any node may be assigned any epoch, as by operators with stale records. In the
  * recovery phase the faults stop, and one node is assigned the highest epoch.
@@ -23,8 +23,8 @@ final class VotingSimulation {
     private static final long SECOND = 1000;
     private static final long FAULT_PHASE = 60 * SECOND;
     private static final long RECOVERY_PHASE = 70 * SECOND;
-    /** The time that a node may need to freeze the cgroups after its lease has expired. */
-    private static final Duration FREEZE_DELAY = Duration.ofSeconds(1);
+    /** The second that a node may need to freeze the cgroups after its lease has expired, as the slowest clock measures it. */
+    private static final Duration FREEZE_DELAY = Duration.ofMillis(916);
 
     private record Event(long time, long number, Runnable action) {}
 
@@ -72,7 +72,7 @@ final class VotingSimulation {
         }
         for (var member : members) {
             var node = new Node(member);
-            node.clockRate = random.nextDouble(0.99, 1.01);
+            node.clockRate = 1 + random.nextInt(-1, 2) / 12.0;
             node.bootedAt = -random.nextLong(1_000_000_000);
             node.participant = VotingParticipant.restore(VoterState.NONE, clock(node));
             nodes.add(node);
@@ -127,7 +127,7 @@ final class VotingSimulation {
 
     /** Returns until when the node's pods may run. They keep their last permit even if the assignment changes. */
     private static Duration runsUntil(Node node) {
-        return node.participant.holder().map(LeaseHolder::expiresAt).filter(Duration::isPositive)
+        return node.participant.holder().map(LeaseHolder::runsUntil).filter(Duration::isPositive)
                 .map(t -> t.plus(FREEZE_DELAY))
                 .filter(t -> t.compareTo(node.earlierPermitUntil) > 0).orElse(node.earlierPermitUntil);
     }
