@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
@@ -29,11 +30,26 @@ public final class Guard {
         var errors = new RepeatFilter(log::error);
         var freezer = new PodFreezer(new PermitStore(Path.of(args[0]), errors), Path.of(args[1]), BootClock.bootId(),
                 BootClock::uptime, warnings, errors);
-        while (!Thread.interrupted()) {
+        var terminating = new AtomicBoolean();
+        var checker = Thread.currentThread();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            terminating.set(true);
+            awaitEnd(checker);
+        }));
+        // SIGTERM does not end the guard while a pod is frozen: when a node shuts down, systemd may thaw the pods that it stops.
+        while (!terminating.get() || freezer.hasFrozenProcesses()) {
             freezer.freezeExpired();
             warnings.flush();
             errors.flush();
             LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
+        }
+    }
+
+    private static void awaitEnd(Thread thread) {
+        try {
+            thread.join();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
     }
 

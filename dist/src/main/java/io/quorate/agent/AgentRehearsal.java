@@ -47,7 +47,7 @@ final class AgentRehearsal {
     /** @param agentCommand the command line that starts the agent */
     public static void main(String[] agentCommand) throws IOException, InterruptedException, GeneralSecurityException {
         var root = Files.createTempDirectory("agent");
-        var cgroup = Files.createDirectories(root.resolve("cgroups/pod" + POD_UID));
+        var cgroup = Files.createDirectories(root.resolve("cgroups/kubepods/pod" + POD_UID));
         Files.writeString(cgroup.resolve("cgroup.freeze"), "0");
         var stateDirectory = root.resolve("w1");
         try (var w2 = startPeer(root.resolve("w2"));

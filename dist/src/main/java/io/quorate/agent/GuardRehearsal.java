@@ -20,10 +20,10 @@ final class GuardRehearsal {
         var permits = Files.createDirectories(Path.of(args[0], "permits"));
         var permit = new Permit("3f0c", 1, BootClock.bootId(), BootClock.uptime().plus(RUN_TIME.dividedBy(2)), false);
         Files.writeString(permits.resolve("8a7d"), permit.format());
-        var cgroup = Files.createDirectories(Path.of(args[0], "control-groups", "pod8a7d"));
+        var cgroup = Files.createDirectories(Path.of(args[0], "control-groups", "kubepods", "pod8a7d"));
         Files.writeString(cgroup.resolve("cgroup.freeze"), "0");
         new Thread(GuardRehearsal::haltAfterRunTime).start();
-        Guard.main(new String[]{permits.toString(), cgroup.getParent().toString()});
+        Guard.main(new String[]{permits.toString(), cgroup.getParent().getParent().toString()});
     }
 
     private static void haltAfterRunTime() {

@@ -2,15 +2,11 @@ package io.quorate.agent.freeze;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -19,9 +15,6 @@ import java.util.concurrent.locks.LockSupport;
 
 /** The cgroup of a pod. It contains all of the pod's processes, including those that start later. */
 public sealed interface Cgroup {
-
-    /** The deepest level searched. A pod's cgroup may be nested in the kubelet's own slice, kubepods, and a QoS class. */
-    int MAX_DEPTH = 5;
 
     /** Asks the cgroup freezer to suspend all current and future processes. The processes receive no signal. */
     void freeze() throws IOException;
@@ -38,68 +31,71 @@ public sealed interface Cgroup {
     /** Resumes all processes. */
     void thaw() throws IOException;
 
+    /** Undoes what {@link #freeze} did to the cgroups of the containers. Their processes stay frozen while the pod's cgroup is. */
+    void thawContainers() throws IOException;
+
     /** Kills all processes of a frozen cgroup. */
     void kill() throws IOException;
 
     /**
-     * Finds the cgroups of several pods in one walk of the hierarchy.
+     * Finds the cgroups of several pods in one search.
      *
      * @param root the mount point of the cgroup file system
      * @return the cgroups by pod UID, without the pods that have no cgroup yet
      */
     static Map<String, Cgroup> find(Path root, Set<String> podUids) throws IOException {
-        var found = new HashMap<String, Cgroup>();
-        // If both cgroup versions are mounted, use the freezer controller of version 1.
-        var freezer = root.resolve("freezer");
-        Files.walkFileTree(Files.isDirectory(freezer) ? freezer : root, Set.of(), MAX_DEPTH, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                // At the maximum depth, walkFileTree reports directories as files.
-                return attributes.isDirectory() ? preVisitDirectory(file, attributes) : FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                var podUid = podUid(directory.getFileName().toString());
-                if (podUids.contains(podUid)) {
-                    at(directory).ifPresent(cgroup -> found.put(podUid, cgroup));
-                }
-                return found.size() == podUids.size() ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
-            }
-
-            // Other cgroups may be deleted during the walk.
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException e) { return FileVisitResult.CONTINUE; }
-
-            @Override
-            public FileVisitResult postVisitDirectory(Path directory, IOException e) {
-                return FileVisitResult.CONTINUE;
-            }
-        });
-        return found;
-    }
-
-    /** The cgroupfs driver names a pod's cgroup {@code pod8a-7d}, and the systemd driver {@code kubepods-burstable-pod8a_7d.slice}. */
-    private static String podUid(String directoryName) {
-        var name = directoryName.substring(directoryName.lastIndexOf("pod") + 3);
-        return name.endsWith(".slice") ? name.substring(0, name.length() - 6).replace('_', '-') : name;
+        return CgroupSearch.find(root, podUids);
     }
 
     /** Empty for a directory without a freezer: with cgroup v1, a pod has one directory per controller. */
-    private static Optional<Cgroup> at(Path directory) {
+    static Optional<Cgroup> at(Path directory) {
         return Files.exists(directory.resolve(Version2.FREEZE_FILE))
                 ? Optional.of(new Version2(directory))
                 : Optional.<Cgroup>of(new Version1(directory))
                         .filter(_ -> Files.exists(directory.resolve(Version1.STATE_FILE)));
     }
 
-    /** A cgroup in the unified hierarchy (cgroup v2). */
+    /** Returns the processes of a cgroup and its descendants. The caller must be in the host's PID namespace. */
+    private static Set<Long> processIds(Path directory) throws IOException {
+        var pids = new HashSet<Long>();
+        try (var descendants = Files.walk(directory)) {
+            for (var file : descendants.filter(f -> f.endsWith("cgroup.procs")).toList()) {
+                Files.readAllLines(file).forEach(pid -> pids.add(Long.parseLong(pid)));
+            }
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        return pids;
+    }
+
+    /** Sends SIGKILL to each process of a frozen cgroup, and returns their IDs. */
+    private static Set<Long> killProcesses(Path directory) throws IOException {
+        var pids = processIds(directory);
+        for (var pid : pids) {
+            var process = ProcessHandle.of(pid);
+            if (process.isEmpty() || !process.get().destroyForcibly()) {
+                throw new IOException("Cannot send SIGKILL to process " + pid + " in cgroup " + directory);
+            }
+        }
+        return pids;
+    }
+
+    /**
+     * A cgroup in the unified hierarchy (cgroup v2). The containers' own cgroups are frozen too, for two reasons. systemd 252.4 to 255
+     * thaws the pod's slice when it stops a container. And runc reads only a container's own {@code cgroup.freeze}: if that is not set,
+     * an exec probe hangs for minutes instead of failing.
+     */
     record Version2(Path directory) implements Cgroup {
 
         private static final String FREEZE_FILE = "cgroup.freeze";
+        /** Exists from Linux 5.14. */
+        private static final String KILL_FILE = "cgroup.kill";
 
         @Override
-        public void freeze() throws IOException { write(FREEZE_FILE, "1"); }
+        public void freeze() throws IOException {
+            write(FREEZE_FILE, "1");
+            writeToContainers("1");
+        }
 
         @Override
         public boolean isFreezeRequested() throws IOException {
@@ -117,10 +113,36 @@ public sealed interface Cgroup {
         }
 
         @Override
-        public void thaw() throws IOException { write(FREEZE_FILE, "0"); }
+        public void thaw() throws IOException {
+            // The pod's cgroup comes last, so that isFreezeRequested stays true if this process dies in between.
+            thawContainers();
+            write(FREEZE_FILE, "0");
+        }
 
         @Override
-        public void kill() throws IOException { write("cgroup.kill", "1"); }
+        public void thawContainers() throws IOException { writeToContainers("0"); }
+
+        private void writeToContainers(String frozen) throws IOException {
+            for (var container : CgroupSearch.children(directory)) {
+                try {
+                    new Version2(container).write(FREEZE_FILE, frozen);
+                } catch (IOException e) {
+                    // The container may have just been removed.
+                    if (Files.exists(container)) {
+                        throw e;
+                    }
+                }
+            }
+        }
+
+        @Override
+        public void kill() throws IOException {
+            if (Files.exists(directory.resolve(KILL_FILE))) {
+                write(KILL_FILE, "1");
+            } else {
+                killProcesses(directory);
+            }
+        }
 
         private void write(String file, String value) throws IOException {
             Files.writeString(directory.resolve(file), value, StandardOpenOption.WRITE);
@@ -148,40 +170,27 @@ public sealed interface Cgroup {
         public boolean isFrozen() throws IOException { return readState().equals("FROZEN"); }
 
         @Override
-        public boolean isPopulated() throws IOException { return !processIds().isEmpty(); }
+        public boolean isPopulated() throws IOException { return !processIds(directory).isEmpty(); }
 
         @Override
         public void thaw() throws IOException { writeState("THAWED"); }
 
+        /** With version 1, the containers' cgroups report the state of the pod's, so only that one is frozen. */
+        @Override
+        public void thawContainers() {}
+
         @Override
         public void kill() throws IOException {
-            var pids = processIds();
-            for (var pid : pids) {
-                var process = ProcessHandle.of(pid);
-                if (process.isEmpty() || !process.get().destroyForcibly()) {
-                    throw new IOException("Cannot send SIGKILL to process " + pid + " in cgroup " + directory);
-                }
-            }
+            var pids = killProcesses(directory);
             if (!pids.isEmpty()) {
                 thaw();
-                for (var poll = 0; poll < MAX_EXIT_POLLS && !Collections.disjoint(processIds(), pids); poll++) {
+                for (var poll = 0; poll < MAX_EXIT_POLLS
+                        && !Collections.disjoint(processIds(directory), pids); poll++) {
                     LockSupport.parkNanos(EXIT_POLL_INTERVAL.toNanos());
                 }
                 // Freeze the cgroup again, so that a container that the kubelet restarts does not run.
                 freeze();
             }
-        }
-
-        private Set<Long> processIds() throws IOException {
-            var pids = new HashSet<Long>();
-            try (var descendants = Files.walk(directory)) {
-                for (var file : descendants.filter(f -> f.endsWith("cgroup.procs")).toList()) {
-                    Files.readAllLines(file).forEach(pid -> pids.add(Long.parseLong(pid)));
-                }
-            } catch (UncheckedIOException e) {
-                throw e.getCause();
-            }
-            return pids;
         }
 
         private String readState() throws IOException {

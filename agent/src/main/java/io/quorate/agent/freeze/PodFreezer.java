@@ -54,7 +54,7 @@ public final class PodFreezer {
         this.errors = errors;
     }
 
-    /** Freezes the cgroup of each pod without a valid permit, and kills the pods whose permits are revoked. Never thaws. */
+    /** Freezes the cgroup of each pod without a valid permit, and kills the pods whose permits are revoked. Never thaws a pod's cgroup. */
     public void freezeExpired() {
         if (canSkipCheck()) {
             return;
@@ -65,6 +65,21 @@ public final class PodFreezer {
             errors.accept("Cannot list the permit directory; enforcing the permits that were read last: " + e);
         }
         forEachCgroup(this::enforce);
+    }
+
+    /** Returns whether this instance keeps any process frozen. A cgroup that cannot be read has been deleted. */
+    public boolean hasFrozenProcesses() {
+        for (var podUid : frozenPods) {
+            try {
+                var cgroup = cgroups.get(podUid);
+                if (cgroup != null && cgroup.isPopulated()) {
+                    return true;
+                }
+            } catch (IOException _) {
+                // Check the other pods.
+            }
+        }
+        return false;
     }
 
     /** Returns whether the cached permits are recent and all valid. */
@@ -117,7 +132,11 @@ public final class PodFreezer {
 
     private void enforce(String podUid, Cgroup cgroup) throws IOException {
         if (hasValidPermit(podUid)) {
-            frozenPods.remove(podUid);
+            if (frozenPods.contains(podUid)) {
+                // The guard does this too, because after a rollback the agent of 0.1.0 thaws only the pod's cgroup.
+                cgroup.thawContainers();
+                frozenPods.remove(podUid);
+            }
             return;
         }
         // Freeze the cgroup on every check, because the container runtime may have thawed it.

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.Set;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,25 +22,30 @@ class CgroupTest {
     }
 
     @Test
-    void pods_are_found_with_the_cgroupfs_and_the_systemd_driver() throws IOException {
-        var cgroupfs = createCgroup("kubepods/burstable/pod8a-7d", "cgroup.freeze");
-        var slice = createCgroup("kubelet.slice/kubelet-kubepods.slice/kubelet-kubepods-besteffort.slice/"
-                + "kubelet-kubepods-besteffort-pod9b_1c.slice", "cgroup.freeze");
-        createCgroup("kubepods/burstable/pod0-other", "cgroup.freeze");
+    void on_cgroup_v2_the_containers_are_frozen_and_thawed_with_the_pod() throws IOException {
+        var pod = new Cgroup.Version2(createCgroup("pod", "cgroup.freeze"));
+        var files = List.of(pod.directory(), createCgroup("pod/app", "cgroup.freeze"),
+                createCgroup("pod/sidecar", "cgroup.freeze"));
 
-        var found = Cgroup.find(root, Set.of("8a-7d", "9b-1c", "not-there"));
-
-        assertThat(found).containsOnly(Map.entry("8a-7d", new Cgroup.Version2(cgroupfs)),
-                Map.entry("9b-1c", new Cgroup.Version2(slice)));
+        pod.freeze();
+        assertThat(files).allSatisfy(cgroup -> assertThat(cgroup.resolve("cgroup.freeze")).hasContent("1"));
+        pod.thaw();
+        assertThat(files).allSatisfy(cgroup -> assertThat(cgroup.resolve("cgroup.freeze")).hasContent("0"));
     }
 
     @Test
-    void on_cgroup_v1_the_directory_of_the_freezer_controller_is_used() throws IOException {
-        createCgroup("blkio/kubepods/pod8a-7d", "blkio.weight");
-        var freezer = createCgroup("freezer/kubepods/pod8a-7d", "freezer.state");
-        createCgroup("memory/kubepods/pod8a-7d", "memory.max");
+    void before_linux_5_14_each_process_is_killed_separately() throws Exception {
+        var pod = new Cgroup.Version2(createCgroup("pod", "cgroup.freeze"));
+        // cat runs until its standard input is closed.
+        var process = new ProcessBuilder("cat").start();
+        try {
+            Files.writeString(createCgroup("pod/app", "cgroup.freeze").resolve("cgroup.procs"), process.pid() + "\n");
 
-        assertThat(Cgroup.find(root, Set.of("8a-7d"))).containsEntry("8a-7d",
-                new Cgroup.Version1(freezer));
+            pod.kill();
+
+            assertThat(process.onExit()).succeedsWithin(Duration.ofSeconds(10));
+        } finally {
+            process.destroyForcibly();
+        }
     }
 }

@@ -23,6 +23,7 @@ public final class KernelPod implements TestPod {
     private final String uid = UUID.randomUUID().toString();
     private final Path cgroupRoot;
     private final Path directory;
+    private final Path container;
     private final Path output;
     private final Process writer;
 
@@ -31,10 +32,11 @@ public final class KernelPod implements TestPod {
         cgroupRoot = mount.resolve("quorate-test-" + uid);
         directory = Files.createDirectories(
                 cgroupRoot.resolve(
-                        "kubepods-besteffort.slice/kubepods-besteffort-pod" + uid.replace('-', '_') + ".slice"));
+                        "kubepods.slice/kubepods-pod" + uid.replace('-', '_') + ".slice"));
+        container = Files.createDirectory(directory.resolve("cri-containerd-1.scope"));
         output = scratch.resolve(uid + ".lines");
         writer = new ProcessBuilder("sh", "-c", "while :; do echo line; done").redirectOutput(output.toFile()).start();
-        Files.writeString(directory.resolve("cgroup.procs"), Long.toString(writer.pid()), StandardOpenOption.WRITE);
+        Files.writeString(container.resolve("cgroup.procs"), Long.toString(writer.pid()), StandardOpenOption.WRITE);
     }
 
     /** Returns the v1 freezer hierarchy and the v2 hierarchy, each if it is mounted and writable. */
@@ -81,7 +83,8 @@ public final class KernelPod implements TestPod {
     public void close() throws IOException {
         kill();
         cgroup().thaw();
-        Awaitility.await().until(() -> Files.readAllLines(directory.resolve("cgroup.procs")).isEmpty());
+        Awaitility.await().until(() -> Files.readAllLines(container.resolve("cgroup.procs")).isEmpty());
+        Files.delete(container);
         Files.delete(directory);
         Files.delete(directory.getParent());
         Files.delete(cgroupRoot);

@@ -163,7 +163,7 @@ class PodFreezerTest {
     }
 
     @Test
-    void the_guard_process_freezes_the_cgroup_without_an_agent() throws Exception {
+    void the_guard_process_freezes_the_cgroup_without_an_agent_even_after_sigterm() throws Exception {
         permits.put(pod.uid(), new Permit("3f0c", 7, BootClock.bootId(), BootClock.uptime(), false));
         var log = dir.resolve("guard.log");
         var guard = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
@@ -173,6 +173,16 @@ class PodFreezerTest {
             Awaitility.await("the guard logs the freeze").atMost(Duration.ofMinutes(1))
                     .until(() -> Files.readString(log).contains("WARN Froze the cgroup of pod " + pod.uid()));
             pod.assertFrozen();
+
+            guard.toHandle().destroy();
+            for (var check = 0; check < 5; check++) {
+                pod.cgroup().thaw();
+                Awaitility.await("the guard freezes the cgroup again after SIGTERM")
+                        .until(pod.cgroup()::isFreezeRequested);
+            }
+            permits.put(pod.uid(), new Permit("3f0c", 7, BootClock.bootId(), Permit.UNLIMITED, false));
+            assertThat(guard.onExit()).as("the guard exits once it freezes nothing")
+                    .succeedsWithin(Duration.ofMinutes(1));
         } finally {
             guard.destroyForcibly().waitFor();
         }
@@ -214,5 +224,23 @@ class PodFreezerTest {
         pod.assertFrozen();
         assertThat(pod.isAlive()).isTrue();
         assertThat(messages).singleElement().asString().startsWith("Froze the cgroup");
+    }
+
+    /** The agent of 0.1.0 thaws only the pod's cgroup, and takes over from this guard in a rollback. */
+    @Test
+    void the_guard_thaws_the_containers_but_not_the_pod_when_the_permit_is_valid_again() throws IOException {
+        var podCgroup = Files.createDirectories(dir.resolve("other/kubepods/pod8a"));
+        var podFile = Files.createFile(podCgroup.resolve("cgroup.freeze"));
+        var containerFile = Files.createFile(Files.createDirectory(podCgroup.resolve("app")).resolve("cgroup.freeze"));
+        var guard = new PodFreezer(permits, dir.resolve("other"), BOOT, this::uptime, messages::add, messages::add);
+        permits.put("8a", new Permit("3f0c", 7, BOOT, Duration.ZERO, false));
+        guard.freezeExpired();
+        assertThat(containerFile).hasContent("1");
+
+        permits.put("8a", new Permit("3f0c", 7, BOOT, now.plusSeconds(8), false));
+        guard.freezeExpired();
+
+        assertThat(containerFile).hasContent("0");
+        assertThat(podFile).hasContent("1");
     }
 }
