@@ -143,6 +143,8 @@ final class NodeAgent implements AutoCloseable {
             if (scheduler.awaitTermination(1, TimeUnit.SECONDS)) {
                 pods.freezeAll();
             }
+            // This process still holds the state directory, so a successor has not replaced the socket.
+            csiServer.deregister();
         }
         close();
     }

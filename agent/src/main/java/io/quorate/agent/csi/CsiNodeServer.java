@@ -1,9 +1,11 @@
 package io.quorate.agent.csi;
 
+import io.grpc.Context;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.ServerChannel;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.quorate.agent.csi.proto.Csi.GetPluginCapabilitiesRequest;
@@ -32,6 +34,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -54,10 +57,14 @@ public final class CsiNodeServer implements AutoCloseable {
     private static final Pattern POD_UID_IN_PATH = Pattern.compile("/pods/([^/]+)/volumes/");
     private static final String EPOCH_FILE = "epoch";
     private static final String TEMPORARY_EPOCH_FILE = ".epoch";
+    /** The kubelet's requests have about 1 KiB, unless a pod adds attributes or a Secret to the volume. */
+    private static final int MAX_REQUEST_BYTES = 16 * 1024;
+    private static final int MAX_CALLS_PER_CONNECTION = 4;
 
     private final String node;
     private final Path kubeletDirectory;
     private final StartGate gate;
+    private final WaitingCalls waitingCalls = new WaitingCalls();
     private final NioEventLoopGroup eventLoop = new NioEventLoopGroup(1);
     private final ExecutorService callExecutor = Executors.newVirtualThreadPerTaskExecutor();
     private final List<Server> servers;
@@ -74,8 +81,7 @@ public final class CsiNodeServer implements AutoCloseable {
         var csiSocket = kubeletDirectory.resolve("plugins/" + DRIVER + "/csi.sock");
         // The kubelet watches plugins_registry, and learns the path of the CSI socket from the registration service.
         servers = List.of(serve(csiSocket, identityService(), nodeService()),
-                serve(kubeletDirectory.resolve("plugins_registry/" + DRIVER + "-reg.sock"),
-                        registrationService(csiSocket)));
+                serve(registrationSocket(), registrationService(csiSocket)));
     }
 
     private static ServerServiceDefinition identityService() {
@@ -129,7 +135,7 @@ public final class CsiNodeServer implements AutoCloseable {
                             + " does not set podInfoOnMount: true; reinstall the chart")
                     .asRuntimeException();
         }
-        var epoch = gate.awaitAdmission(podUid);
+        var epoch = awaitAdmission(podUid);
         if (epoch.isEmpty()) {
             throw Status.UNAVAILABLE.withDescription("The Quorate agent cannot admit the pod yet: "
                     + gate.problem().orElse("its group is not permitted to run on this node")).asRuntimeException();
@@ -141,6 +147,13 @@ public final class CsiNodeServer implements AutoCloseable {
         Files.writeString(temporary, epoch.getAsLong() + "\n", StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         Files.move(temporary, volume.resolve(EPOCH_FILE), StandardCopyOption.ATOMIC_MOVE);
         return NodePublishVolumeResponse.getDefaultInstance();
+    }
+
+    private OptionalLong awaitAdmission(String podUid) throws InterruptedException {
+        var context = Context.current();
+        try (var call = waitingCalls.begin(podUid)) {
+            return gate.awaitAdmission(podUid, () -> call.mayWait() && !context.isCancelled());
+        }
     }
 
     /** Idempotent: the kubelet may repeat the call after the directory has been deleted. */
@@ -175,10 +188,27 @@ public final class CsiNodeServer implements AutoCloseable {
         var temporary = Files.createDirectories(socket.getParent())
                 .resolve("." + Integer.toHexString(new SecureRandom().nextInt()));
         var server = NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(temporary))
-                .channelType(NioServerDomainSocketChannel.class).bossEventLoopGroup(eventLoop)
+                .channelFactory(CsiNodeServer::serverChannel).maxInboundMessageSize(MAX_REQUEST_BYTES)
+                .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION).bossEventLoopGroup(eventLoop)
                 .workerEventLoopGroup(eventLoop).executor(callExecutor).addServices(List.of(services)).build().start();
         Files.move(temporary, socket, StandardCopyOption.ATOMIC_MOVE);
         return server;
+    }
+
+    private static ServerChannel serverChannel() {
+        var channel = new NioServerDomainSocketChannel();
+        channel.pipeline().addLast(new ConnectionLimit());
+        return channel;
+    }
+
+    private Path registrationSocket() { return kubeletDirectory.resolve("plugins_registry/" + DRIVER + "-reg.sock"); }
+
+    /**
+     * Makes the kubelet forget the driver. Otherwise it would try to register the driver after each of its restarts. Call this only
+     * while no other agent can serve on this node.
+     */
+    public void deregister() throws IOException {
+        Files.deleteIfExists(registrationSocket());
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -206,7 +207,7 @@ public final class PodSupervisor implements StartGate {
     }
 
     @Override
-    public OptionalLong awaitAdmission(String podUid) throws InterruptedException {
+    public OptionalLong awaitAdmission(String podUid, BooleanSupplier keepWaiting) throws InterruptedException {
         var deadline = uptime.get().plus(ADMISSION_TIMEOUT);
         var permittedSince = uptime.get();
         var loggedCondition = "";
@@ -215,6 +216,9 @@ public final class PodSupervisor implements StartGate {
             if (epoch.isPresent()) {
                 cgroupMissingAt = Optional.empty();
                 return epoch;
+            }
+            if (!keepWaiting.getAsBoolean()) {
+                break;
             }
             var now = uptime.get();
             var permitted = validPermit(podUid).isPresent();

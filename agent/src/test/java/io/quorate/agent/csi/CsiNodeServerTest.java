@@ -27,14 +27,22 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,21 +52,28 @@ import org.junit.jupiter.api.io.TempDir;
 class CsiNodeServerTest {
 
     private static final String POD_UID = "8a7d";
+    private static final String NEVER_ADMITTED = "waiting-";
     private static final String POD_UID_KEY = "csi.storage.k8s.io/pod.uid";
 
     @TempDir
     Path kubelet;
 
     private final NioEventLoopGroup eventLoop = new NioEventLoopGroup(1);
-    private final List<ManagedChannel> channels = new ArrayList<>();
+    private final List<ManagedChannel> channels = new CopyOnWriteArrayList<>();
     private final List<String> terminated = new ArrayList<>();
+    private final List<BooleanSupplier> attempts = new CopyOnWriteArrayList<>();
     private OptionalLong epoch = OptionalLong.of(7);
     private Optional<String> problem = Optional.empty();
     private CsiNodeServer server;
 
     private final class FakeGate implements StartGate {
         @Override
-        public OptionalLong awaitAdmission(String podUid) {
+        public OptionalLong awaitAdmission(String podUid, BooleanSupplier keepWaiting) {
+            if (podUid.startsWith(NEVER_ADMITTED)) {
+                attempts.add(keepWaiting);
+                Awaitility.await().atMost(Duration.ofMinutes(1)).pollInSameThread()
+                        .until(() -> !keepWaiting.getAsBoolean());
+            }
             return podUid.equals(POD_UID) ? epoch : OptionalLong.empty();
         }
 
@@ -171,6 +186,73 @@ class CsiNodeServerTest {
     void a_request_without_the_pod_uid_names_the_missing_driver_setting() {
         assertThatThrownBy(() -> publish(volume(), Map.of()))
                 .hasMessageContaining("CSIDriver quorate.io does not set podInfoOnMount: true; reinstall the chart");
+    }
+
+    /** Returns when the call has reached the gate. */
+    private CompletableFuture<Void> publishInBackground(String podUid) {
+        var before = attempts.size();
+        var result = CompletableFuture.runAsync(() -> publish(volume(), Map.of(POD_UID_KEY, podUid)),
+                Thread::startVirtualThread);
+        Awaitility.await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(2))
+                .until(() -> attempts.size() > before);
+        return result;
+    }
+
+    @Test
+    void a_pods_newest_call_replaces_the_one_that_is_waiting() {
+        var first = publishInBackground(NEVER_ADMITTED);
+        var second = publishInBackground(NEVER_ADMITTED);
+
+        assertThat(first).failsWithin(Duration.ofSeconds(10)).withThrowableThat().withMessageContaining("UNAVAILABLE");
+        assertThat(second).isNotDone();
+        assertThat(attempts).extracting(BooleanSupplier::getAsBoolean).containsExactly(false, true);
+    }
+
+    @Test
+    void a_permitted_pod_starts_while_the_most_pods_are_waiting() {
+        var calls = IntStream.rangeClosed(0, WaitingCalls.MAX_PODS)
+                .mapToObj(i -> publishInBackground(NEVER_ADMITTED + i)).toList();
+
+        assertThat(calls.getLast()).failsWithin(Duration.ofSeconds(10));
+        assertThat(attempts).filteredOn(BooleanSupplier::getAsBoolean).hasSize(WaitingCalls.MAX_PODS);
+        publish(volume());
+        assertThat(volume().resolve("epoch")).hasContent("7\n");
+
+        channels.forEach(ManagedChannel::shutdownNow);
+        Awaitility.await("cancelled calls stop waiting")
+                .until(() -> attempts.stream().noneMatch(BooleanSupplier::getAsBoolean));
+    }
+
+    @Test
+    void connections_above_the_limit_are_closed_until_others_end() throws IOException {
+        var connections = new ArrayList<SocketChannel>();
+        try {
+            for (var i = 0; i < ConnectionLimit.MAX_CONNECTIONS; i++) {
+                connections.add(SocketChannel.open(UnixDomainSocketAddress.of(csiSocket())));
+                assertThat(connections.getLast().read(ByteBuffer.allocate(1))).as("the server's HTTP/2 settings")
+                        .isOne();
+            }
+
+            assertThatThrownBy(this::nodeId).hasMessageContaining("UNAVAILABLE");
+        } finally {
+            for (var connection : connections) {
+                connection.close();
+            }
+        }
+        Awaitility.await().ignoreExceptions().until(() -> nodeId().equals("w1"));
+    }
+
+    @Test
+    void an_oversized_request_is_rejected() {
+        assertThatThrownBy(() -> publish(volume(), Map.of(POD_UID_KEY, POD_UID, "attribute", "x".repeat(16 * 1024))))
+                .hasMessageContaining("RESOURCE_EXHAUSTED");
+    }
+
+    @Test
+    void deregistering_removes_the_socket_that_the_kubelet_watches() throws IOException {
+        server.deregister();
+
+        assertThat(registrationSocket().getParent()).isEmptyDirectory();
     }
 
     @Test

@@ -135,10 +135,12 @@ class PodSupervisorTest {
     void a_pod_starts_on_its_assigned_node_once_a_majority_has_voted() throws Exception {
         startCluster();
         assertThat(supervisors.getFirst().tryAdmit(pod.uid())).as("no votes have been requested yet").isEmpty();
+        assertThat(supervisors.getFirst().awaitAdmission(pod.uid(), () -> false)).as("the caller cannot wait")
+                .isEmpty();
 
         awaitAdmission(0);
 
-        assertThat(supervisors.getFirst().awaitAdmission(pod.uid())).hasValue(1);
+        assertThat(supervisors.getFirst().awaitAdmission(pod.uid(), () -> false)).hasValue(1);
         assertThat(supervisors.get(1).tryAdmit(pod.uid())).isEmpty();
         supervisors.getFirst().reconcile();
         pod.assertWriting();
@@ -169,7 +171,7 @@ class PodSupervisorTest {
                     () -> now.updateAndGet(t -> t.plusSeconds(1)));
             assertThat(supervisor.problem()).isEmpty();
 
-            assertThat(supervisor.awaitAdmission("db-0")).isEmpty();
+            assertThat(supervisor.awaitAdmission("db-0", () -> true)).isEmpty();
 
             assertThat(supervisor.problem()).get().asString().endsWith("set cgroupsPerQOS: true for its kubelet");
             now.updateAndGet(t -> t.plusSeconds(600));
@@ -439,7 +441,7 @@ class PodSupervisorTest {
         advanceSeconds(7);
         supervisors.getFirst().reconcile();
         pod.assertWriting();
-        assertThat(supervisors.getFirst().awaitAdmission(pod.uid())).hasValue(2);
+        assertThat(supervisors.getFirst().awaitAdmission(pod.uid(), () -> false)).hasValue(2);
     }
 
     /** A former leader may still send one. */
