@@ -739,6 +739,8 @@
 - {rule: "agent: the cgroups of the containers are frozen too", file: agent/freeze/Cgroup.java, find: 'writeToContainers("1");', replace: ""}
 - {rule: "agent: a pod is killed on a kernel without cgroup.kill", file: agent/freeze/Cgroup.java, find: "Files.exists(directory.resolve(KILL_FILE))", replace: "true"}
 - {rule: "agent: a deeper cgroup does not replace the one of the kubelet", file: agent/freeze/CgroupSearch.java, find: "found.putIfAbsent(podUid, cgroup)", replace: "found.put(podUid, cgroup)"}
+- {rule: "agent: other users cannot read the keys", file: agent/sync/AssignmentStore.java, find: "PrivateDirectory.create(directory)", replace: "Files.createDirectories(directory)"}
+- {rule: "agent: a group UID cannot name another file", file: agent/sync/AssignmentStore.java, find: "!UID.matcher(groupUid).matches()", replace: "false"}
 - {rule: "agent: the volume is published only for an admitted pod", file: agent/csi/CsiNodeServer.java, find: "var epoch = awaitAdmission(podUid);", replace: "var epoch = OptionalLong.of(awaitAdmission(podUid).orElse(0));"}
 - {rule: "agent: volumes stay inside the kubelet's pod directory", file: agent/csi/CsiNodeServer.java, find: "Path.of(targetPath).normalize()", replace: "Path.of(targetPath)"}
 - {rule: "agent: a pod is admitted only with a valid permit", file: agent/pods/PodSupervisor.java, find: ".filter(p -> p.isValid(bootId, uptime.get()))", replace: ""}

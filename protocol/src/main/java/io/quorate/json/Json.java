@@ -1,6 +1,8 @@
 package io.quorate.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamReadException;
@@ -35,6 +37,9 @@ public final class Json {
                             .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
             .build();
 
+    private static final ObjectMapper WITHOUT_NULL_ELEMENTS = MAPPER.copy()
+            .setDefaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL));
+
     private Json() {}
 
     public static String write(Object value) {
@@ -47,6 +52,19 @@ public final class Json {
 
     public static <T> T read(String text, TypeReference<T> type) throws JsonProcessingException {
         return MAPPER.readValue(text, type);
+    }
+
+    /**
+     * Reads a message or a file that consists of one object.
+     *
+     * @throws IllegalArgumentException if the text is anything else, such as {@code null}, or if a list or map contains {@code null}
+     */
+    public static <T> T readObject(String text, Class<T> type) {
+        try {
+            return Field.present("the JSON object", WITHOUT_NULL_ELEMENTS.readValue(text, type));
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(words(e), e);
+        }
     }
 
     /** What is wrong, for people: where, and no Java. */

@@ -2,8 +2,6 @@ package io.quorate.wire;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.quorate.core.voting.Member;
 import io.quorate.json.Json;
 import java.net.InetAddress;
@@ -63,12 +61,7 @@ public record AssignmentJson(int schema, String group, String name, String key, 
 
     /** @throws IllegalArgumentException if the text is malformed or incomplete, or has an unsupported schema */
     public static Assignment read(String text) {
-        try {
-            return Json.read(text, new TypeReference<AssignmentJson>() {
-            }).toAssignment();
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(Json.words(e), e);
-        }
+        return Json.readObject(text, AssignmentJson.class).toAssignment();
     }
 
     /** @throws IllegalArgumentException if a required field is missing or the schema is unsupported */
@@ -78,12 +71,14 @@ public record AssignmentJson(int schema, String group, String name, String key, 
                     + " and this version of Quorate supports only schema " + SCHEMA);
         }
         if (group == null || name == null || key == null || owners == null || pods == null
-                || owners.stream().anyMatch(o -> o == null || o.node() == null || o.address() == null)) {
+                || owners.stream().anyMatch(o -> o.node() == null || o.address() == null)) {
             throw new IllegalArgumentException("The assignment is rejected because a required field is missing");
         }
         return new Assignment(group, name, key, owners.stream().collect(Collectors.toMap(
                 o -> new Member(o.node(), o.number()),
-                o -> new InetSocketAddress(InetAddress.ofLiteral(o.address()), o.port()))), epoch,
+                o -> new InetSocketAddress(InetAddress.ofLiteral(o.address()), o.port()), (_, _) -> {
+                    throw new IllegalArgumentException("The assignment is rejected because it lists an owner twice");
+                })), epoch,
                 Optional.ofNullable(config).map(VotingConfigJson::toConfig), withdrawn, sealed,
                 Objects.requireNonNullElse(settled, Map.of()), pods);
     }

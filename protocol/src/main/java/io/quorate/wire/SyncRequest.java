@@ -3,8 +3,6 @@ package io.quorate.wire;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.quorate.core.voting.VotingConfig;
 import io.quorate.json.Json;
 import java.util.List;
@@ -73,20 +71,16 @@ public record SyncRequest(long number, String address, int port, @JsonProperty("
 
     /** @throws IllegalArgumentException if the text is malformed or a required field is missing */
     public static SyncRequest read(String text) {
-        try {
-            var request = Json.read(text, new TypeReference<SyncRequest>() {
-            });
-            if (request.knownVersion() == null || request.address() == null || request.groups() == null
-                    || request.groups()
-                            .stream()
-                            .anyMatch(g -> g == null || g.uid() == null || g.name() == null || g.guardedPods() == null
-                                    || g.unguardedPods() == null || g.votedFor() == null)) {
-                throw new IllegalArgumentException("A required field is missing");
-            }
-            return request;
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(Json.words(e), e);
+        var request = Json.readObject(text, SyncRequest.class);
+        if (request.knownVersion() == null || request.address() == null || request.groups() == null
+                || request.groups().stream()
+                        .anyMatch(g -> g.uid() == null || g.name() == null || g.guardedPods() == null
+                                || g.unguardedPods() == null || g.votedFor() == null)) {
+            throw new IllegalArgumentException("A required field is missing");
         }
+        // Reject an invalid config now, before the operator stores the request.
+        request.groups().forEach(GroupState::config);
+        return request;
     }
 
     public SyncRequest withError(String newError) {

@@ -2,8 +2,7 @@ package io.quorate.wire;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
+import io.quorate.json.Field;
 import io.quorate.json.Json;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
@@ -39,14 +38,14 @@ public record SyncResponse(String version, String address, List<AssignmentJson> 
         return (replica.getAddress() instanceof Inet6Address ? "[" + host + "]" : host) + ":" + replica.getPort();
     }
 
-    /** @throws IllegalArgumentException if the text is malformed */
+    /** @throws IllegalArgumentException if the text is malformed or a required field is missing */
     public static SyncResponse read(String text) {
-        try {
-            return Json.read(text, new TypeReference<SyncResponse>() {
-            });
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(Json.words(e), e);
-        }
+        var response = Json.readObject(text, SyncResponse.class);
+        Field.present("version", response.version());
+        Field.present("groups", response.groups());
+        Field.present("over", response.unassignedGroups());
+        Field.present("gone", response.deletedGroups());
+        return response;
     }
 
     /** @throws IllegalArgumentException if an assignment is incomplete or has an unsupported schema */

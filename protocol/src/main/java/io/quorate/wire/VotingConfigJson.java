@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
+import io.quorate.json.Field;
 import java.time.Duration;
 import java.util.List;
 
@@ -18,6 +19,7 @@ public record VotingConfigJson(long epoch, List<Member> voters, long hold, long 
 
     /** @throws IllegalArgumentException if the voters or the timing are invalid */
     public VotingConfig toConfig() {
+        Field.present("voters", voters).forEach(voter -> Field.present("node", voter.node()));
         return new VotingConfig(epoch, voters, new LeaseTiming(Duration.ofMillis(hold), Duration.ofMillis(lock)));
     }
 }

@@ -8,11 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Set;
 
 /** Writes files so that a reader never sees partial content and a power failure loses nothing. Callers must serialise writes to a file. */
 public final class AtomicFile {
 
     private static final String TEMPORARY_SUFFIX = ".half";
+    private static final Set<PosixFilePermission> OWNER_ONLY = Set.of(PosixFilePermission.OWNER_READ,
+            PosixFilePermission.OWNER_WRITE);
 
     private AtomicFile() {}
 
@@ -21,6 +25,7 @@ public final class AtomicFile {
         var temporary = file.resolveSibling(file.getFileName() + TEMPORARY_SUFFIX);
         try (var channel = FileChannel.open(temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
                 StandardOpenOption.WRITE)) {
+            Files.setPosixFilePermissions(temporary, OWNER_ONLY);
             var bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
             while (bytes.hasRemaining()) {
                 channel.write(bytes);

@@ -1,6 +1,7 @@
 package io.quorate.agent.sync;
 
 import io.quorate.agent.host.AtomicFile;
+import io.quorate.agent.host.PrivateDirectory;
 import io.quorate.wire.Assignment;
 import io.quorate.wire.AssignmentJson;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class AssignmentStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(AssignmentStore.class);
+    private static final Pattern UID = Pattern.compile("[-A-Za-z0-9]+");
 
     /** @param removed the UIDs of the groups whose files were deleted */
     public record Changes(List<Assignment> updated, Set<String> removed) {}
@@ -36,12 +39,13 @@ public final class AssignmentStore {
     private final AtomicBoolean changed = new AtomicBoolean(true);
 
     public AssignmentStore(Path directory) throws IOException {
-        this.directory = Files.createDirectories(directory);
+        // The assignments contain the keys for vote messages.
+        this.directory = PrivateDirectory.create(directory);
     }
 
     /** Persists the assignment, unless the file already has the same content. */
     public void put(Assignment assignment) throws IOException {
-        var file = directory.resolve(assignment.groupUid());
+        var file = file(assignment.groupUid());
         var text = AssignmentJson.write(assignment);
         if (!Files.exists(file) || !AtomicFile.read(file).equals(text)) {
             try {
@@ -54,10 +58,19 @@ public final class AssignmentStore {
 
     void remove(String groupUid) throws IOException {
         try {
-            AtomicFile.delete(directory.resolve(groupUid));
+            AtomicFile.delete(file(groupUid));
         } finally {
             changed.set(true);
         }
+    }
+
+    /** The UID comes from the operator, which must not be able to write or delete other files of the node. */
+    private Path file(String groupUid) {
+        if (!UID.matcher(groupUid).matches()) {
+            throw new IllegalArgumentException("The group UID \"" + groupUid
+                    + "\" is rejected because it may contain only letters, digits and dashes");
+        }
+        return directory.resolve(groupUid);
     }
 
     /** Returns the changes since the last call. A corrupt file is logged once and skipped, so the previous assignment stays in effect. */

@@ -47,8 +47,10 @@ import javax.crypto.spec.SecretKeySpec;
  */
 final class VotePacketCodec {
 
-    /** Stays below the usual MTU of 1500 bytes, to avoid IP fragmentation. */
+    /** The largest datagram that is received. Agents of 0.1.0 send this much. */
     static final int MAX_DATAGRAM_BYTES = 1400;
+    /** With IP and UDP headers, this fits the minimum MTU of IPv6, 1280 bytes. Votes must not depend on fragments. */
+    private static final int MAX_SENT_BYTES = 1200;
 
     /** A release that raises the version must still decode the previous one, because both are in use during a rolling update. */
     private static final byte VERSION = 1;
@@ -78,7 +80,7 @@ final class VotePacketCodec {
                 continue;
             }
             if (datagrams.isEmpty() || datagrams.getLast().remaining() < BODY_BYTES + HMAC_BYTES) {
-                datagrams.add(ByteBuffer.allocate(MAX_DATAGRAM_BYTES).put(header));
+                datagrams.add(ByteBuffer.allocate(MAX_SENT_BYTES).put(header));
             }
             var body = encodeBody(message);
             datagrams.getLast().put(body).put(hmac(key.get(), header, body));

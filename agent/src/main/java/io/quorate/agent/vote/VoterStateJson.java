@@ -1,8 +1,6 @@
 package io.quorate.agent.vote;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.PersistedVote;
 import io.quorate.core.voting.VoterState;
@@ -37,19 +35,14 @@ record VoterStateJson(int schema, long epoch, Member holder, long lock, long lon
 
     /** @throws IllegalArgumentException if the text is malformed, incomplete or has another schema */
     static VoterState read(String text) {
-        try {
-            var json = Json.read(text, new TypeReference<VoterStateJson>() {
-            });
-            if (json.schema() != SCHEMA) {
-                throw new IllegalArgumentException(
-                        "it has schema " + json.schema() + ", but this version supports only schema " + SCHEMA);
-            }
-            return new VoterState(
-                    new PersistedVote(json.epoch(), Optional.ofNullable(json.holder()), Duration.ofMillis(json.lock()),
-                            Duration.ofMillis(json.longer())),
-                    Optional.ofNullable(json.licence()).map(VotingConfigJson::toConfig), json.over());
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(Json.words(e), e);
+        var json = Json.readObject(text, VoterStateJson.class);
+        if (json.schema() != SCHEMA) {
+            throw new IllegalArgumentException(
+                    "it has schema " + json.schema() + ", but this version supports only schema " + SCHEMA);
         }
+        return new VoterState(
+                new PersistedVote(json.epoch(), Optional.ofNullable(json.holder()), Duration.ofMillis(json.lock()),
+                        Duration.ofMillis(json.longer())),
+                Optional.ofNullable(json.licence()).map(VotingConfigJson::toConfig), json.over());
     }
 }

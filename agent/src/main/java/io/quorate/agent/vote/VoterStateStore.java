@@ -1,7 +1,5 @@
 package io.quorate.agent.vote;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.quorate.agent.host.AtomicFile;
 import io.quorate.agent.host.DiskSpace;
 import io.quorate.core.voting.Member;
@@ -133,17 +131,17 @@ public final class VoterStateStore implements AutoCloseable {
     }
 
     private static Member parseMember(String text, String node) {
+        Member member;
         try {
-            var member = Json.read(text, new TypeReference<Member>() {
-            });
-            if (!node.equals(member.node())) {
-                throw new IllegalArgumentException(
-                        "the state belongs to node " + member.node() + ", but this node is " + node);
-            }
-            return member;
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("the file " + MEMBER_FILE + " is invalid: " + Json.words(e), e);
+            member = Json.readObject(text, Member.class);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("the file " + MEMBER_FILE + " is invalid: " + e.getMessage(), e);
         }
+        if (!node.equals(member.node())) {
+            throw new IllegalArgumentException(
+                    "the state belongs to node " + member.node() + ", but this node is " + node);
+        }
+        return member;
     }
 
     private boolean isEmpty() throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
@@ -57,5 +58,13 @@ class AtomicFileTest {
                 .sorted(Comparator.comparing(RecordedEvent::getStartTime)).map(event -> event.getString("path"))
                 .filter(path -> path != null && path.startsWith(dir.toString()));
         assertThat(fsynced).containsExactly(dir + "/vote.half", dir.toString(), dir.toString());
+    }
+
+    @Test
+    void only_the_owner_can_read_a_written_file() throws IOException {
+        AtomicFile.write(dir.resolve("key"), "secret");
+
+        assertThat(Files.getPosixFilePermissions(dir.resolve("key")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 }

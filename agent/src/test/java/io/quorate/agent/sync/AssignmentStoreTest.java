@@ -1,6 +1,7 @@
 package io.quorate.agent.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
@@ -11,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -107,5 +109,27 @@ class AssignmentStoreTest {
         Files.writeString(dir.resolve("duties").resolve(ACTIVE.groupUid()), corrupt);
 
         assertThat(store.pollChanges()).isEqualTo(new AssignmentStore.Changes(List.of(STANDBY), Set.of()));
+    }
+
+    @Test
+    void an_existing_directory_is_closed_to_other_users(@TempDir Path existing) throws IOException {
+        Files.setPosixFilePermissions(existing, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+        var _ = new AssignmentStore(existing);
+
+        assertThat(Files.getPosixFilePermissions(existing)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    }
+
+    @Test
+    void a_group_uid_cannot_name_a_file_outside_the_directory(@TempDir Path node) throws IOException {
+        var other = Files.writeString(node.resolve("other"), "unchanged");
+        var confined = new AssignmentStore(node.resolve("duties"));
+
+        assertThatIllegalArgumentException().isThrownBy(() -> confined.put(
+                new Assignment("../other", "shop/db", "key", Map.of(), 1, Optional.empty(), false, 0, Map.of(),
+                        Set.of())));
+        assertThatIllegalArgumentException().isThrownBy(() -> confined.remove(other.toString()));
+
+        assertThat(other).hasContent("unchanged");
     }
 }

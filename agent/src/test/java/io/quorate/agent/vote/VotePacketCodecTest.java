@@ -43,7 +43,7 @@ class VotePacketCodecTest {
     void many_messages_are_split_into_several_datagrams() {
         var datagrams = codec.encode(new VotePacket(SENDER, 3, 4, Collections.nCopies(60, REQUEST)));
 
-        assertThat(datagrams).hasSize(3).allSatisfy(d -> assertThat(d.remaining()).isLessThanOrEqualTo(1400));
+        assertThat(datagrams).hasSize(3).allSatisfy(d -> assertThat(d.remaining()).isLessThanOrEqualTo(1200));
         assertThat(datagrams.stream().mapToInt(d -> codec.decode(d).orElseThrow().messages().size()).sum())
                 .isEqualTo(60);
     }
