@@ -13,6 +13,7 @@ import io.quorate.log.Log;
 import io.quorate.port.client.Connection;
 import io.quorate.port.client.KubernetesApi;
 import io.quorate.port.objects.AgentCsiDriver;
+import io.quorate.serving.RequestLimits;
 import io.quorate.serving.TlsServer;
 import io.quorate.version.Version;
 import java.time.Clock;
@@ -47,6 +48,7 @@ public final class Main {
         var agents = AgentSettings.from(env, settings.namespace());
         LOG.info("Starting the Quorate operator, version {}", Version.NUMBER);
 
+        RequestLimits.configureProcess();
         var clock = Clock.systemUTC();
         var client = Connection.to(Config.autoConfigure(null)).build();
         var api = new KubernetesApi(client, settings.namespace());

@@ -2,11 +2,11 @@ package io.quorate;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.serving.RequestLimits;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -19,6 +19,7 @@ final class Probes implements AutoCloseable {
             + " operator's log";
 
     private final HttpServer server;
+    private final RequestLimits limits;
 
     /**
      * @param port 0: any free one
@@ -33,13 +34,13 @@ final class Probes implements AutoCloseable {
                     + "); choose another port, or 0 for any free port", e);
         }
         // Whoever sends half a request must not keep the kubelet waiting.
-        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+        limits = new RequestLimits(server);
         probe("/healthz", () -> operators.healthy() ? "" : DEAF);
         probe("/readyz", () -> !operators.ready() ? DEAF : trusted.getAsBoolean() ? "" : UNTRUSTED);
         probe("/leaderz", () -> operators.leads()
                 ? ""
                 : "standby: another replica is the leader, or no leader has been elected yet");
-        server.createContext("/metrics", exchange -> {
+        limits.serve("/metrics", exchange -> {
             exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
             answer(exchange, HttpURLConnection.HTTP_OK, metrics.get());
         });
@@ -48,7 +49,7 @@ final class Probes implements AutoCloseable {
 
     /** @param lacks what is missing; empty if all is well */
     private void probe(String path, Supplier<String> lacks) {
-        server.createContext(path, exchange -> {
+        limits.serve(path, exchange -> {
             var missing = lacks.get();
             answer(exchange, missing.isEmpty() ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_UNAVAILABLE,
                     missing.isEmpty() ? "ok" : missing);

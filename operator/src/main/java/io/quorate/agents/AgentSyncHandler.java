@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.quorate.core.spec.Declaration;
 import io.quorate.json.Json;
+import io.quorate.serving.RequestLimits;
 import io.quorate.wire.SyncRequest;
 import io.quorate.wire.SyncResponse;
 import java.io.IOException;
@@ -66,19 +67,22 @@ public final class AgentSyncHandler implements HttpHandler {
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
-            var body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
             var currentLeader = leader.get();
             if (currentLeader.isEmpty()) {
-                send(exchange, HttpURLConnection.HTTP_UNAVAILABLE,
+                rejectUnread(exchange, HttpURLConnection.HTTP_UNAVAILABLE,
                         "This operator replica is a standby and does not serve agents. Retry with the leader.");
                 return;
             }
             var node = Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
                     .filter(a -> a.startsWith(BEARER)).map(a -> a.substring(BEARER.length())).flatMap(authenticator);
             if (node.isEmpty()) {
-                send(exchange, HttpURLConnection.HTTP_UNAUTHORIZED,
+                rejectUnread(exchange, HttpURLConnection.HTTP_UNAUTHORIZED,
                         "The request is rejected because its bearer token could not be verified as that of a quorate-agent pod on a node.");
-            } else if (body.length > MAX_BODY_BYTES) {
+                return;
+            }
+            RequestLimits.lift();
+            var body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
+            if (body.length > MAX_BODY_BYTES) {
                 send(exchange, HttpURLConnection.HTTP_ENTITY_TOO_LARGE,
                         "The request is rejected because its body is larger than " + MAX_BODY_BYTES + " bytes.");
             } else {
@@ -146,9 +150,17 @@ public final class AgentSyncHandler implements HttpHandler {
         return groups.stream().filter(condition).map(SyncRequest.GroupState::uid).toList();
     }
 
+    /** Responds to a client that is not authenticated, without reading its request body or keeping its connection. */
+    private static void rejectUnread(HttpExchange exchange, int code, String text) throws IOException {
+        exchange.getResponseHeaders().set("Connection", "close");
+        send(exchange, code, text);
+    }
+
     private static void send(HttpExchange exchange, int code, String text) throws IOException {
         var bytes = text.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(code, bytes.length);
         exchange.getResponseBody().write(bytes);
+        // Closing the exchange first waits for the rest of the request.
+        exchange.getResponseBody().flush();
     }
 }

@@ -1,5 +1,9 @@
 package io.quorate.agents;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.json.Json;
 import io.quorate.port.AgentApi;
 import io.quorate.port.ApiException;
 import java.nio.charset.StandardCharsets;
@@ -8,17 +12,19 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Authenticates agents by their ServiceAccount tokens. Each token is verified with a TokenReview, and a successful
- * result is cached for an hour under the token's SHA-256 hash.
+ * result is cached under the token's SHA-256 hash for ten minutes, or until the token expires.
  */
 public final class AgentTokens {
 
@@ -27,14 +33,17 @@ public final class AgentTokens {
     private static final String AUDIENCE = "quorate";
     private static final String SERVICE_ACCOUNT = "quorate-agent";
     private static final String NODE_NAME_EXTRA = "authentication.kubernetes.io/node-name";
-    private static final Duration CACHE_TTL = Duration.ofHours(1);
+    private static final Duration CACHE_TTL = Duration.ofMinutes(10);
+    /** Keeps a flood of invalid tokens from reaching the API server. The requests that wait are bounded by the server's limits. */
+    private static final int MAX_CONCURRENT_REVIEWS = 2;
 
     private record CacheEntry(String node, Instant expiresAt) {}
 
     private final AgentApi api;
     private final String agentUser;
     private final Clock clock;
-    private final Map<String, CacheEntry> cache = new HashMap<>();
+    private final Map<String, CacheEntry> cache = new ConcurrentHashMap<>();
+    private final Semaphore reviews = new Semaphore(MAX_CONCURRENT_REVIEWS, true);
 
     /** @param namespace the namespace of the operator and its agents */
     public AgentTokens(AgentApi api, String namespace, Clock clock) {
@@ -44,20 +53,53 @@ public final class AgentTokens {
     }
 
     /**
-     * Returns the node of the agent that owns the token, or empty if the token cannot be verified as an agent's. The
-     * method is synchronized so that a flood of invalid tokens causes only one TokenReview at a time.
+     * Returns the node of the agent that owns the token, or empty if the token cannot be verified as an agent's or the thread is
+     * interrupted. A cached token never waits for the reviews of others.
      */
-    public synchronized Optional<String> authenticate(String token) {
+    public Optional<String> authenticate(String token) {
         var now = clock.instant();
         var hash = hash(token);
         var cached = cache.get(hash);
         if (cached != null && cached.expiresAt().isAfter(now)) {
             return Optional.of(cached.node());
         }
-        cache.values().removeIf(entry -> !entry.expiresAt().isAfter(now));
-        var node = review(token);
-        node.ifPresent(n -> cache.put(hash, new CacheEntry(n, now.plus(CACHE_TTL))));
+        var node = reviewInTurn(token);
+        node.ifPresent(n -> {
+            cache.values().removeIf(entry -> !entry.expiresAt().isAfter(now));
+            var cacheEnd = now.plus(CACHE_TTL);
+            cache.put(hash, new CacheEntry(n, expiry(token).filter(cacheEnd::isAfter).orElse(cacheEnd)));
+        });
         return node;
+    }
+
+    /** Reads the claim {@code exp} of a verified token, because a TokenReview does not report it. Empty if the token is not a JWT. */
+    private static Optional<Instant> expiry(String token) {
+        var parts = token.split("\\.", -1);
+        if (parts.length != 3) {
+            return Optional.empty();
+        }
+        try {
+            var claims = Json.read(new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8),
+                    new TypeReference<JsonNode>() {
+                    });
+            return Optional.ofNullable(claims.get("exp")).map(seconds -> Instant.ofEpochSecond(seconds.asLong()));
+        } catch (JsonProcessingException | IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<String> reviewInTurn(String token) {
+        try {
+            reviews.acquire();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+        try {
+            return review(token);
+        } finally {
+            reviews.release();
+        }
     }
 
     private Optional<String> review(String token) {
@@ -72,9 +114,12 @@ public final class AgentTokens {
                     u -> Optional.ofNullable(u.getExtra()).orElse(Map.of()).getOrDefault(NODE_NAME_EXTRA, List.of()))
                     .filter(nodes -> nodes.size() == 1).map(List::getFirst);
         } catch (ApiException e) {
-            LOG.warn(
-                    "Cannot verify an agent's token with a TokenReview; the request is rejected and the agent will retry: {}",
-                    e.getMessage());
+            // The server interrupts the requests that exceed its limits, and a flood must not fill the log.
+            if (!Thread.currentThread().isInterrupted()) {
+                LOG.warn(
+                        "Cannot verify an agent's token with a TokenReview; the request is rejected and the agent will retry: {}",
+                        e.getMessage());
+            }
             return Optional.empty();
         }
     }

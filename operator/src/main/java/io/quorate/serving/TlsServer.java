@@ -2,6 +2,7 @@ package io.quorate.serving;
 
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.quorate.port.ApiException;
 import io.quorate.port.SecretApi;
@@ -47,9 +48,15 @@ public final class TlsServer implements AutoCloseable {
             throw new IllegalArgumentException("Cannot listen on port " + endpoint.port() + " (" + e.getMessage()
                     + "). Set " + endpoint.setting() + " to a free port", e);
         }
-        server.setHttpsConfigurator(new HttpsConfigurator(identity.context()));
-        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext(endpoint.path(), endpoint.handler());
+        server.setHttpsConfigurator(new HttpsConfigurator(identity.context()) {
+            @Override
+            public void configure(HttpsParameters connection) {
+                // The server reveals the client's address nowhere else before the handshake.
+                RequestLimits.setSource(connection.getClientAddress());
+                super.configure(connection);
+            }
+        });
+        new RequestLimits(server).serve(endpoint.path(), endpoint.handler());
         server.start();
         scheduler.execute(this::reconcile);
     }

@@ -16,12 +16,14 @@ import io.quorate.wire.SyncResponse;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AgentSyncHandlerTest {
@@ -159,5 +162,20 @@ class AgentSyncHandlerTest {
     void standby_replica_responds_with_503() throws Exception {
         isLeader = false;
         assertThat(post("Bearer token of w1", REQUEST)).returns(503, HttpResponse::statusCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 401", "false, 503"})
+    void unauthenticated_request_is_rejected_before_its_body_arrives(boolean leads, int status) throws IOException {
+        isLeader = leads;
+        try (var client = new Socket(InetAddress.getLoopbackAddress(), server.getAddress().getPort())) {
+            client.setSoTimeout(10_000);
+            client.getOutputStream()
+                    .write("POST /agents HTTP/1.1\r\nAuthorization: Bearer wrong\r\nContent-Length: 1000000\r\n\r\n"
+                            .getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(client.getInputStream().readNBytes(12)).asString(StandardCharsets.US_ASCII)
+                    .isEqualTo("HTTP/1.1 " + status);
+        }
     }
 }

@@ -1,19 +1,26 @@
 package io.quorate.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenReviewStatus;
 import io.quorate.fixture.Manifests;
 import io.quorate.port.ApiException;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,9 +52,9 @@ class AgentTokensTest {
     }
 
     @Test
-    void token_is_reviewed_once_an_hour() {
+    void token_is_reviewed_every_ten_minutes() {
         assertThat(tokens.authenticate("token")).contains("w1");
-        now = now.plus(Duration.ofMinutes(59));
+        now = now.plus(Duration.ofMinutes(9));
         assertThat(tokens.authenticate("token")).contains("w1");
         assertThat(reviewedAudiences).containsExactly("quorate");
 
@@ -79,5 +86,48 @@ class AgentTokensTest {
                 .reduce((a, b) -> a + ", " + b).map(f -> "{" + f + "}").orElseThrow());
 
         assertThat(tokens.authenticate("token")).isEmpty();
+    }
+
+    @Test
+    void token_is_not_cached_beyond_its_expiry() {
+        var claims = "{\"exp\": " + now.plusSeconds(30).getEpochSecond() + "}";
+        var token = "header."
+                + Base64.getUrlEncoder().withoutPadding().encodeToString(claims.getBytes(StandardCharsets.UTF_8))
+                + ".signature";
+        reviews.put(token, AGENT);
+        assertThat(tokens.authenticate(token)).contains("w1");
+
+        reviews.put(token, "{authenticated: false, error: 'the token has expired'}");
+        now = now.plusSeconds(29);
+        assertThat(tokens.authenticate(token)).contains("w1");
+        now = now.plusSeconds(1);
+        assertThat(tokens.authenticate(token)).isEmpty();
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void cached_token_does_not_wait_for_a_flood_and_only_two_reviews_run_at_once() {
+        var apiServerResponds = new CompletableFuture<Boolean>();
+        var started = new AtomicInteger();
+        var flooded = new AgentTokens((token, _) -> {
+            if (token.equals("token")) {
+                return Manifests.read(AGENT, TokenReviewStatus.class);
+            }
+            started.incrementAndGet();
+            apiServerResponds.join();
+            return new TokenReviewStatus();
+        }, "ops", Clock.systemUTC());
+        assertThat(flooded.authenticate("token")).contains("w1");
+        var flood = IntStream.range(0, 20)
+                .mapToObj(i -> Thread.startVirtualThread(() -> flooded.authenticate("wrong-" + i))).toList();
+        try {
+            await().until(
+                    () -> started.get() >= 2 && flood.stream().allMatch(t -> t.getState() == Thread.State.WAITING));
+
+            assertThat(flooded.authenticate("token")).contains("w1");
+            assertThat(started).hasValue(2);
+        } finally {
+            apiServerResponds.complete(true);
+        }
     }
 }

@@ -644,6 +644,8 @@
 - {rule: a second machine with the same name does not represent the node, file: agents/AgentSyncHandler.java, find: "if (rejection.isEmpty()) {", replace: "if (true) {"}
 - {rule: the token of another user is rejected, file: agents/AgentTokens.java, find: ".filter(u -> agentUser.equals(u.getUsername()))", replace: ""}
 - {rule: a token for another audience is rejected, file: agents/AgentTokens.java, find: ".filter(_ -> status.getAudiences().contains(AUDIENCE))", replace: ""}
+- {rule: a token is not cached beyond its expiry, file: agents/AgentTokens.java, find: "expiry(token).filter(cacheEnd::isAfter).orElse(cacheEnd)", replace: "cacheEnd"}
+- {rule: a flood displaces only its own requests, file: serving/RequestBudget.java, find: "return oldest.get(heaviest);", replace: "return requests.getFirst();"}
 - {rule: a new operator learns the voting config from the active node, file: agents/AgentRegistry.java, find: ".or(() -> reportedConfig(uid, record)).or(group::config)", replace: ".or(group::config)"}
 - {rule: the seal of a node that has lost its disk does not count, file: agents/AgentRegistry.java, find: "filter(state -> state.agent().member().equals(voter))", replace: "filter(_ -> true)"}
 - {rule: the seal of a lower epoch does not count, file: agents/AgentRegistry.java, find: "g -> g.sealedEpoch() >= cfg.epoch()", replace: "g -> g.sealedEpoch() > 0"}

@@ -8,11 +8,13 @@ import io.quorate.e2e.demo.ThreeRealNodes;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.realnode.AgentsService;
+import io.quorate.e2e.fixture.realnode.Flood;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.RealCluster;
 import io.quorate.e2e.fixture.realnode.Story;
 import io.quorate.e2e.realnode.OperatorImage;
 import io.quorate.sampling.Area;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,12 +77,7 @@ class OperatorPodTest {
         try (var cluster = RealCluster.plain(dir.resolve("plane")); var _ = AgentsService.open(cluster)) {
             cluster.load(programs -> OperatorImage.build(programs, dir));
             var plane = cluster.plane();
-            plane.kubectl("create", "namespace", Cluster.INSTALLED);
-            plane.kubectl("label", "namespace", Cluster.INSTALLED, "pod-security.kubernetes.io/enforce=privileged");
-
-            plane.helm("install", "quorate", "../charts/quorate", "--namespace", Cluster.INSTALLED, "--wait", "--set",
-                    "operator.image.repository=" + OperatorImage.REPOSITORY, "--set-string",
-                    "operator.image.tag=" + OperatorImage.TAG, "--set", "agent.hold=" + hold);
+            installWithAgents(plane, hold);
 
             var nodes = nodesWithLeaderFirst(plane);
             if (!leaderIsLost) {
@@ -105,11 +102,57 @@ class OperatorPodTest {
         }
     }
 
+    @Test
+    void a_group_fails_over_while_the_leader_is_flooded(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir)
+            throws Exception {
+        assumeTrue(Files.exists(OperatorImage.FILES),
+                "The image has not been built: run mvn -DskipTests -pl dist -am package");
+        try (var cluster = RealCluster.plain(dir.resolve("plane")); var _ = AgentsService.open(cluster)) {
+            cluster.load(programs -> OperatorImage.build(programs, dir));
+            var plane = cluster.plane();
+            installWithAgents(plane, "8s");
+            var nodes = nodesWithLeaderFirst(plane).reversed();
+            var leader = plane.client().pods().inNamespace(Cluster.INSTALLED).withName(leader(plane));
+            var ca = plane.client().configMaps().inNamespace(Cluster.INSTALLED).withName("quorate-agents").get()
+                    .getData().get("ca.crt");
+
+            try (var story = new Story(cluster, "shop", nodes)) {
+                var before = story.begins();
+                story.awaitVotes();
+                try (var flood = new Flood(new InetSocketAddress(leader.get().getStatus().getPodIP(), 8443), ca)) {
+                    story.until("the flood is under way", () -> flood.requests() >= 400);
+                    story.node(Integer.parseInt(before.node().substring(1))).powerOff();
+
+                    story.awaitAnother(before);
+                    System.out.printf("Failover during a flood of %d requests: %d ms%n", flood.requests(),
+                            story.writes().lastOf(before).until(story.writes().firstOf(story.writes().last()))
+                                    .toMillis());
+                }
+                assertThat(story.evidence()).isEqualTo("SelfFenced");
+                assertThat(leader.get().getStatus().getContainerStatuses().getFirst().getRestartCount()).isZero();
+            }
+        }
+    }
+
+    private static void installWithAgents(ControlPlane plane, String hold) {
+        plane.kubectl("create", "namespace", Cluster.INSTALLED);
+        plane.kubectl("label", "namespace", Cluster.INSTALLED, "pod-security.kubernetes.io/enforce=privileged");
+        plane.helm("install", "quorate", "../charts/quorate", "--namespace", Cluster.INSTALLED, "--wait", "--set",
+                "operator.image.repository=" + OperatorImage.REPOSITORY, "--set-string",
+                "operator.image.tag=" + OperatorImage.TAG, "--set", "agent.hold=" + hold);
+    }
+
+    /** Returns the name of the leading operator's pod. */
+    private static String leader(ControlPlane plane) {
+        return plane
+                .kubectl("-n", Cluster.INSTALLED, "get", "lease", "quorate", "-o", "jsonpath={.spec.holderIdentity}")
+                .replaceFirst("_.*", "");
+    }
+
     /** Returns all nodes, starting with the one that runs the leading operator. */
     private static List<String> nodesWithLeaderFirst(ControlPlane plane) {
-        var leader = plane.kubectl("-n", Cluster.INSTALLED, "get", "lease", "quorate", "-o",
-                "jsonpath={.spec.holderIdentity}").replaceFirst("_.*", "");
-        var first = plane.kubectl("-n", Cluster.INSTALLED, "get", "pod", leader, "-o", "jsonpath={.spec.nodeName}");
+        var first = plane.kubectl("-n", Cluster.INSTALLED, "get", "pod", leader(plane), "-o",
+                "jsonpath={.spec.nodeName}");
         return Stream.concat(Stream.of(first), ThreeRealNodes.NODES.stream().filter(n -> !n.equals(first))).toList();
     }
 }
