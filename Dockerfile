@@ -14,4 +14,4 @@ COPY --from=build /source/dist/target/image /quorate
 USER 65532:65532
 EXPOSE 8080
 # With arguments, the command line. Where the AOT cache does not fit, Java shall be silent, only slower.
-ENTRYPOINT ["/quorate/runtime/bin/java", "-XX:AOTCache=/quorate/quorate.aot", "-Xlog:aot*=off,cds*=off", "-jar", "/quorate/quorate.jar"]
+ENTRYPOINT ["/quorate/runtime/bin/java", "-XX:AOTCache=/quorate/quorate.aot", "-Xlog:aot*=off,cds*=off", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching", "-jar", "/quorate/quorate.jar"]

@@ -184,6 +184,7 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- -XX:-AOTAdapterCaching keeps machine code out of the AOT caches. JDK 25 can run it on another processor unchecked (JDK-8388703). -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
@@ -218,6 +219,8 @@
               <arguments>
                 <argument>-XX:AOTCacheOutput=${image}/quorate.aot</argument>
                 <argument>-Xlog:aot=error</argument>
+                <argument>-XX:+UnlockDiagnosticVMOptions</argument>
+                <argument>-XX:-AOTAdapterCaching</argument>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-cp</argument>
                 <argument>${image}/quorate.jar</argument>
@@ -247,6 +250,8 @@
                 <argument>${image}/runtime/bin/java</argument>
                 <argument>-XX:AOTCacheOutput=${image}/agent.aot</argument>
                 <argument>-Xlog:aot=error</argument>
+                <argument>-XX:+UnlockDiagnosticVMOptions</argument>
+                <argument>-XX:-AOTAdapterCaching</argument>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-Dio.netty.allocator.type=unpooled</argument>
@@ -269,6 +274,8 @@
               <arguments>
                 <argument>-XX:AOTCacheOutput=${image}/guard.aot</argument>
                 <argument>-Xlog:aot=error</argument>
+                <argument>-XX:+UnlockDiagnosticVMOptions</argument>
+                <argument>-XX:-AOTAdapterCaching</argument>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-Xint</argument>
                 <argument>-cp</argument>

@@ -25,6 +25,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the release packages work without a checkout, a JDK or the host's environment variables. */
 @OnCluster
@@ -72,6 +74,20 @@ class PackageTest {
     void the_packaged_chart_renders_like_the_source_chart(ControlPlane plane) {
         assertThat(plane.helm("template", "quorate", archive("tgz").toString(), "--include-crds")).isEqualTo(
                 plane.helm("template", "quorate", CHECKOUT.resolve("charts/quorate").toString(), "--include-crds"));
+    }
+
+    /** Machine code from the build machine would crash with SIGILL on a node whose processor lacks an instruction. */
+    @ParameterizedTest
+    @ValueSource(strings = {"quorate", "agent", "guard"})
+    void the_aot_caches_contain_no_machine_code(String cache) {
+        var jar = OperatorImage.FILES.resolve(cache.equals("quorate") ? "quorate.jar" : "quorate-" + cache + ".jar");
+
+        assertThat(Command
+                .run(List.of(OperatorImage.FILES.resolve("runtime/bin/java").toString(), "-XX:+UseSerialGC", "-Xmx1g",
+                        "-XX:AOTCache=" + OperatorImage.FILES.resolve(cache + ".aot"),
+                        "-Xlog:aot=info,aot+codecache*=debug", "-cp", jar.toString(),
+                        "--version"), Map.of()))
+                .contains("Mapped static").doesNotContain("AOT code entries");
     }
 
     private static Path archive(String extension) {
