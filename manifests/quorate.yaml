@@ -1784,7 +1784,7 @@ spec:
 
 ---
 # Source: quorate/templates/network.yaml
-# Allows all ingress to the operator, so that API servers and agents reach it in a namespace that denies ingress by default.
+# Allows ingress only to the ports that the operator serves, also in a namespace that denies ingress by default.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -1800,7 +1800,9 @@ spec:
   podSelector:
     matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: operator}
   policyTypes: [Ingress]
-  ingress: [{}]
+  ingress:
+  - ports: [{protocol: TCP, port: 8080}]
+  - ports: [{protocol: TCP, port: 8443}]
 
 ---
 # Source: quorate/templates/critical-pods.yaml
@@ -2350,6 +2352,19 @@ spec:
       terminationGracePeriodSeconds: 40
       nodeSelector:
         kubernetes.io/os: linux
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+            - matchExpressions:
+              - key: eks.amazonaws.com/compute-type
+                operator: NotIn
+                values:
+                - fargate
+              - key: type
+                operator: NotIn
+                values:
+                - virtual-kubelet
       tolerations:
       - operator: Exists
       securityContext:
@@ -2374,6 +2389,7 @@ spec:
         - -XX:AOTCache=/quorate/agent.aot
         - -Xlog:aot*=off,cds*=off
         - -XX:+UnlockDiagnosticVMOptions
+        - -XX:-AOTAdapterCaching # cached machine code may not suit the processor of this node
         - -XX:ArchiveRelocationMode=0 # maps the AOT cache as shared memory instead of copying it
         - -XX:+UseSerialGC
         - -XX:+ExitOnOutOfMemoryError
@@ -2421,7 +2437,11 @@ spec:
         volumeMounts:
         - {name: home, mountPath: /var/lib/quorate}
         - {name: identity, mountPath: /var/run/secrets/quorate, readOnly: true}
-        - {name: kubelet, mountPath: /var/lib/kubelet}
+        # HostToContainer: otherwise the volumes of other pods would stay mounted in here after the kubelet has unmounted them.
+        - {name: kubelet-pods, mountPath: /var/lib/kubelet/pods, mountPropagation: HostToContainer}
+        - {name: csi-socket, mountPath: /var/lib/kubelet/plugins/quorate.io}
+        - {name: plugins-registry, mountPath: /var/lib/kubelet/plugins_registry}
+        - {name: pod-resources, mountPath: /var/lib/kubelet/pod-resources, readOnly: true}
         - {name: permits, mountPath: /run/quorate}
         - {name: control-groups, mountPath: /host/cgroup}
       - name: guard # freezes the cgroups of pods whose permit has expired, even if the agent hangs or crashes
@@ -2440,6 +2460,7 @@ spec:
         - -XX:AOTCache=/quorate/guard.aot
         - -Xlog:aot*=off,cds*=off
         - -XX:+UnlockDiagnosticVMOptions
+        - -XX:-AOTAdapterCaching # cached machine code may not suit the processor of this node
         - -XX:ArchiveRelocationMode=0 # maps the AOT cache as shared memory instead of copying it
         - -XX:+UseSerialGC
         - -XX:+ExitOnOutOfMemoryError
@@ -2477,8 +2498,14 @@ spec:
         hostPath: {path: /run/quorate, type: DirectoryOrCreate}
       - name: control-groups
         hostPath: {path: /sys/fs/cgroup, type: Directory}
-      - name: kubelet
-        hostPath: {path: /var/lib/kubelet, type: Directory}
+      - name: kubelet-pods # the agent writes the epoch file into the volume of each pod that it admits
+        hostPath: {path: /var/lib/kubelet/pods, type: Directory}
+      - name: csi-socket
+        hostPath: {path: /var/lib/kubelet/plugins/quorate.io, type: DirectoryOrCreate}
+      - name: plugins-registry
+        hostPath: {path: /var/lib/kubelet/plugins_registry, type: Directory}
+      - name: pod-resources # the agent connects to this socket to learn whether the kubelet is running
+        hostPath: {path: /var/lib/kubelet/pod-resources, type: Directory}
       - name: identity
         projected:
           sources:
@@ -2516,6 +2543,11 @@ spec:
     spec:
       serviceAccountName: quorate
       priorityClassName: system-cluster-critical
+      affinity: # not a node selector for Linux, which would also exclude nodes without the label
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+            - matchExpressions: [{key: kubernetes.io/os, operator: NotIn, values: [windows]}]
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532
@@ -2548,6 +2580,8 @@ spec:
           value: "kubelet,k3s,kubelite"
         - name: QUORATE_FENCE_SHARE
           value: "30"
+        - name: QUORATE_EXCLUSIVE_DRIVERS
+          value: "ebs.csi.aws.com,pd.csi.storage.gke.io,disk.csi.azure.com,cinder.csi.openstack.org,csi.hetzner.cloud,dobs.csi.digitalocean.com,csi.vsphere.vmware.com"
         - name: QUORATE_MASS_SILENCE_DELAY
           value: "60s"
         - name: QUORATE_LOG_FORMAT
@@ -2698,6 +2732,8 @@ spec:
     expression: params.metadata.?annotations[?'quorate.io/agents'].orValue('') == 'heard'
   - name: processes-of-the-node # freezing the cgroup might not stop the processes in a sandbox or virtual machine
     expression: object.spec.?runtimeClassName.orValue('') == '' && object.spec.?os.?name.orValue('linux') == 'linux'
+  - name: selects-linux # many Windows pods only select their nodes, and do not set spec.os
+    expression: object.spec.?nodeSelector[?'kubernetes.io/os'].orValue('linux') == 'linux'
   mutations:
   - patchType: ApplyConfiguration # merges by name
     applyConfiguration:
@@ -2738,6 +2774,39 @@ metadata:
 spec:
   policyName: quorate-votes
   paramRef: {name: quorate.io, parameterNotFoundAction: Allow}
+
+---
+# Source: quorate/templates/admission-agent-volume.yaml
+# Any pod may request inline CSI volumes, and each one is a call that waits in the agent. This policy applies in all namespaces,
+# regardless of watchNamespaces, because all pods of a node share its agent.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: quorate-agent-volume
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.2.0
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [""]
+      apiVersions: [v1]
+      operations: [CREATE]
+      resources: [pods]
+  variables:
+  - name: volumes
+    expression: object.spec.?volumes.orValue([]).filter(v, v.?csi.?driver.orValue('') == 'quorate.io').size()
+  validations:
+  - expression: variables.volumes == 0 || object.metadata.?labels[?'quorate.io/group'].orValue('') != ''
+    reason: Forbidden
+    message: "spec.volumes: only a pod with the label quorate.io/group may use the CSI driver quorate.io; remove the volume"
+  - expression: variables.volumes <= 1
+    reason: Forbidden
+    message: "spec.volumes: a pod may have only one volume of the CSI driver quorate.io; remove yours, because Quorate adds it"
 
 ---
 # Source: quorate/templates/admission-fences.yaml
@@ -3334,6 +3403,22 @@ spec:
       'data.epoch: "' + object.?data[?'epoch'].orValue('') + '" cannot follow "' + oldObject.data['epoch']
       + '"; the epoch must stay the same or increase by one, and only a rebuilt record may skip epochs'
     message: "data.epoch: the epoch must stay the same or increase by one, and only a rebuilt record may skip epochs"
+
+---
+# Source: quorate/templates/admission-agent-volume.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: quorate-agent-volume
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.2.0
+spec:
+  policyName: quorate-agent-volume
+  validationActions: [Deny]
 
 ---
 # Source: quorate/templates/admission-fences.yaml

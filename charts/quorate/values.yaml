@@ -48,6 +48,17 @@ fencing:
   # Allows a FencingMethod with outOfService: AfterFence to set the out-of-service taint on a fenced node, so that its volumes
   # detach immediately. This lets the operator patch Nodes, and list pods and VolumeAttachments in the whole cluster.
   outOfService: false
+  # The CSI drivers whose storage rejects a node's writes once a volume is detached from that node. A group with a volume of any
+  # other driver fails over by votes only if its spec.fencing.evidence names SelfFenced. A wrong entry can corrupt data: read
+  # "Volumes" in docs/agents.md before you add one. Your list replaces this one.
+  exclusiveDrivers:
+  - ebs.csi.aws.com
+  - pd.csi.storage.gke.io
+  - disk.csi.azure.com
+  - cinder.csi.openstack.org
+  - csi.hetzner.cloud
+  - dobs.csi.digitalocean.com
+  - csi.vsphere.vmware.com
 
 # A DaemonSet runs an agent on each node. A group then runs on a node only while a majority of the group's nodes vote for it. The
 # group can fail over without a fencing device, its cgroup is frozen if its node is cut off, and after a power failure it starts
@@ -57,7 +68,7 @@ agent:
   # If true, new pods do not get the agent's CSI volume and run without votes. Set this, and recreate the pods of all groups,
   # before you disable the agents: the kubelet cannot remove a pod with that volume after the agent is gone.
   leaving: false
-  # How long a node that has lost contact with the other nodes keeps running its groups, from 3s to 30s.
+  # The longest time that a node keeps running its groups after it has lost contact with the other nodes, from 3s to 30s.
   hold: 8s
   # The UDP port on which agents vote. Firewalls must allow it between the nodes.
   port: 7412
@@ -80,12 +91,26 @@ agent:
   # The pods of groups do not start on a node without an agent.
   nodeSelector: {}
   tolerations: [{operator: Exists}]
+  # The default excludes EKS Fargate and virtual kubelets. They cannot run an agent, and helm --wait would wait for it.
+  affinity:
+    nodeAffinity:
+      requiredDuringSchedulingIgnoredDuringExecution:
+        nodeSelectorTerms:
+        - matchExpressions:
+          - {key: eks.amazonaws.com/compute-type, operator: NotIn, values: [fargate]}
+          - {key: type, operator: NotIn, values: [virtual-kubelet]}
 
 networkPolicy:
-  # Creates a NetworkPolicy that allows all ingress to the operator's pods, on every port, so that agents and API servers reach
-  # the operator in a namespace that denies ingress by default. If you disable it in such a namespace, allow TCP 8443 from the
-  # nodes (agents), 10250 from the API servers (webhook) and 8080 from Prometheus (metrics) in a policy of your own.
+  # Creates a NetworkPolicy that allows ingress to the ports that the operator serves, also in a namespace that denies ingress by
+  # default. Each list below holds the peers of a NetworkPolicy rule, for example [{ipBlock: {cidr: 10.0.0.0/16}}]. An empty list
+  # allows every source, because the chart cannot know your addresses.
   enabled: true
+  # Who may reach TCP 8443: all nodes, because the agents use the host's network.
+  agentsFrom: []
+  # Who may reach TCP 10250, if the cluster uses the webhook: the API servers.
+  webhookFrom: []
+  # Who may reach TCP 8080: Prometheus. Kubernetes always lets the kubelet's probes through.
+  metricsFrom: []
 
 serviceAccount:
   # The operator's service account. Only this account may remove the scheduling gate and write Quorate's records.

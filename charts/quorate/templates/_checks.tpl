@@ -17,6 +17,11 @@
 {{- fail (printf "operator.kubeletManagers[%d]: %q is not a valid field manager name; use one name per entry, for example kubelet" $i $manager) }}
 {{- end }}
 {{- end }}
+{{- range $i, $driver := .Values.fencing.exclusiveDrivers }}
+{{- if not (regexMatch "^[A-Za-z0-9]([-.A-Za-z0-9]{0,61}[A-Za-z0-9])?$" $driver) }}
+{{- fail (printf "fencing.exclusiveDrivers[%d]: %q is not a valid CSI driver name; use one name per entry, as kubectl get csidrivers shows it" $i $driver) }}
+{{- end }}
+{{- end }}
 {{- if not .Values.operator.image.repository }}
 {{- fail "operator.image.repository: must not be empty; set it to the repository of the operator's image, for example registry.example.com/quorate/operator" }}
 {{- end }}

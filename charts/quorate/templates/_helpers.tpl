@@ -109,6 +109,7 @@ Agents that are already installed are kept, because existing pods depend on thei
 - -XX:AOTCache=/quorate/{{ . }}.aot
 - -Xlog:aot*=off,cds*=off
 - -XX:+UnlockDiagnosticVMOptions
+- -XX:-AOTAdapterCaching # cached machine code may not suit the processor of this node
 - -XX:ArchiveRelocationMode=0 # maps the AOT cache as shared memory instead of copying it
 - -XX:+UseSerialGC
 - -XX:+ExitOnOutOfMemoryError
@@ -238,6 +239,11 @@ imagePullSecrets: {{- toYaml . | nindent 0 }}
 {{- with .Values.operator.nodeSelector }}
 nodeSelector: {{- toYaml . | nindent 2 }}
 {{- end }}
+affinity: # not a node selector for Linux, which would also exclude nodes without the label
+  nodeAffinity:
+    requiredDuringSchedulingIgnoredDuringExecution:
+      nodeSelectorTerms:
+      - matchExpressions: [{key: kubernetes.io/os, operator: NotIn, values: [windows]}]
 {{- with .Values.operator.tolerations }}
 tolerations: {{- toYaml . | nindent 0 }}
 {{- end }}

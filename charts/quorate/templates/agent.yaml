@@ -29,6 +29,9 @@ spec:
       terminationGracePeriodSeconds: 40
       nodeSelector:
         {{- merge (dict "kubernetes.io/os" "linux") $agent.nodeSelector | toYaml | nindent 8 }}
+      {{- with $agent.affinity }}
+      affinity: {{- toYaml . | nindent 8 }}
+      {{- end }}
       tolerations: {{- toYaml $agent.tolerations | nindent 6 }}
       {{- with .Values.operator.imagePullSecrets }}
       imagePullSecrets: {{- toYaml . | nindent 6 }}
@@ -78,7 +81,11 @@ spec:
         volumeMounts:
         - {name: home, mountPath: /var/lib/quorate}
         - {name: identity, mountPath: /var/run/secrets/quorate, readOnly: true}
-        - {name: kubelet, mountPath: {{ $kubelet }}}
+        # HostToContainer: otherwise the volumes of other pods would stay mounted in here after the kubelet has unmounted them.
+        - {name: kubelet-pods, mountPath: {{ $kubelet }}/pods, mountPropagation: HostToContainer}
+        - {name: csi-socket, mountPath: {{ $kubelet }}/plugins/quorate.io}
+        - {name: plugins-registry, mountPath: {{ $kubelet }}/plugins_registry}
+        - {name: pod-resources, mountPath: {{ $kubelet }}/pod-resources, readOnly: true}
         {{- include "quorate.freezerMounts" . | nindent 8 }}
       - name: guard # freezes the cgroups of pods whose permit has expired, even if the agent hangs or crashes
         {{- include "quorate.image" . | nindent 8 }}
@@ -108,8 +115,14 @@ spec:
         hostPath: {path: /run/quorate, type: DirectoryOrCreate}
       - name: control-groups
         hostPath: {path: /sys/fs/cgroup, type: Directory}
-      - name: kubelet
-        hostPath: {path: {{ $kubelet }}, type: Directory}
+      - name: kubelet-pods # the agent writes the epoch file into the volume of each pod that it admits
+        hostPath: {path: {{ $kubelet }}/pods, type: Directory}
+      - name: csi-socket
+        hostPath: {path: {{ $kubelet }}/plugins/quorate.io, type: DirectoryOrCreate}
+      - name: plugins-registry
+        hostPath: {path: {{ $kubelet }}/plugins_registry, type: Directory}
+      - name: pod-resources # the agent connects to this socket to learn whether the kubelet is running
+        hostPath: {path: {{ $kubelet }}/pod-resources, type: Directory}
       - name: identity
         projected:
           sources:
@@ -178,6 +191,8 @@ spec:
     expression: params.metadata.?annotations[?'quorate.io/agents'].orValue('') == 'heard'
   - name: processes-of-the-node # freezing the cgroup might not stop the processes in a sandbox or virtual machine
     expression: object.spec.?runtimeClassName.orValue('') == '' && object.spec.?os.?name.orValue('linux') == 'linux'
+  - name: selects-linux # many Windows pods only select their nodes, and do not set spec.os
+    expression: object.spec.?nodeSelector[?'kubernetes.io/os'].orValue('linux') == 'linux'
   mutations:
   - patchType: ApplyConfiguration # merges by name
     applyConfiguration:

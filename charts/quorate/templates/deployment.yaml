@@ -40,6 +40,10 @@ spec:
           value: {{ join "," .Values.operator.kubeletManagers | quote }}
         - name: QUORATE_FENCE_SHARE
           value: {{ .Values.fencing.share | quote }}
+        {{- if kindIs "slice" .Values.fencing.exclusiveDrivers }}{{/* Absent after --reuse-values; the operator has the same default. */}}
+        - name: QUORATE_EXCLUSIVE_DRIVERS
+          value: {{ join "," .Values.fencing.exclusiveDrivers | quote }}
+        {{- end }}
         - name: QUORATE_MASS_SILENCE_DELAY
           value: {{ .Values.operator.massSilenceDelay | quote }}
         - name: QUORATE_LOG_FORMAT

@@ -1,6 +1,7 @@
 package io.quorate.admission;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -14,7 +15,7 @@ record NewPod(Spec spec) {
     }
 
     record Spec(String nodeName, List<Named> schedulingGates, List<Toleration> tolerations, List<Named> volumes,
-            List<Container> containers, String runtimeClassName, Named os) {
+            List<Container> containers, String runtimeClassName, Named os, Map<String, String> nodeSelector) {
 
         Spec {
             nodeName = Objects.requireNonNullElse(nodeName, "");
@@ -24,6 +25,12 @@ record NewPod(Spec spec) {
             containers = orEmpty(containers);
             runtimeClassName = Objects.requireNonNullElse(runtimeClassName, "");
             os = Objects.requireNonNullElse(os, new Named("linux"));
+            nodeSelector = Objects.requireNonNullElse(nodeSelector, Map.of());
+        }
+
+        /** Many Windows pods only select their nodes, and do not set {@code os}. */
+        boolean runsOnLinux() {
+            return os.name().equals("linux") && "linux".equals(nodeSelector.getOrDefault("kubernetes.io/os", "linux"));
         }
     }
 

@@ -20,7 +20,7 @@ final class VotesPatch {
      * or has a RuntimeClass. Freezing a cgroup may not stop a sandbox that is a virtual machine.
      */
     static void addTo(ArrayNode patch, NewPod.Spec spec) {
-        if (!spec.nodeName().isEmpty() || !spec.runtimeClassName().isEmpty() || !spec.os().name().equals("linux")) {
+        if (!spec.nodeName().isEmpty() || !spec.runtimeClassName().isEmpty() || !spec.runsOnLinux()) {
             return;
         }
         if (!containsAgentVolume(spec.volumes())) {

@@ -43,7 +43,8 @@ class VotesPatchTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"nodeName: worker-1", "runtimeClassName: kata", "os: {name: windows}"})
+    @ValueSource(strings = {"nodeName: worker-1", "runtimeClassName: kata", "os: {name: windows}",
+            "nodeSelector: {kubernetes.io/os: windows}"})
     void pod_that_the_agent_cannot_self_fence_gets_no_volume(String field) throws IOException {
         var pod = read("{spec: {containers: [{name: a}], " + field + "}}");
 

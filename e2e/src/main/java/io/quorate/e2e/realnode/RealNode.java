@@ -212,7 +212,10 @@ public final class RealNode implements AutoCloseable {
 
     private void makeRoom() { shell("mount -o remount,size=50% /run; rm -f /var/lib/quorate/rest"); }
 
-    private void shell(String command) { init.run("/bin/sh", "-c", command); }
+    /** Runs a short shell command on the node, and returns its output. */
+    public String shell(String command) {
+        return init.run("/bin/sh", "-c", command);
+    }
 
     /** A process that no kubelet knows of. */
     public void startByHand(String command) {

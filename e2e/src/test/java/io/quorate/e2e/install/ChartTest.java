@@ -16,23 +16,25 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.api.model.rbac.Role;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.quorate.config.Settings;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.process.CommandFailed;
+import io.quorate.observe.workload.SharedVolumes;
 import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -151,22 +153,64 @@ class ChartTest {
 
     private static void looksIn(String folder, List<HasMetadata> made) {
         var pod = one(made, DaemonSet.class, "quorate-agent").getSpec().getTemplate().getSpec();
-        assertThat(pod.getVolumes()).filteredOn(v -> v.getName().equals("kubelet")).singleElement()
-                .returns(folder, v -> v.getHostPath().getPath());
+        var needed = Stream.of("pods", "plugins/quorate.io", "plugins_registry", "pod-resources")
+                .map(d -> folder + "/" + d).toList();
+        assertThat(pod.getVolumes()).filteredOn(v -> v.getHostPath() != null).map(v -> v.getHostPath().getPath())
+                .filteredOn(path -> path.startsWith(folder)).isEqualTo(needed);
         assertThat(pod.getContainers().getFirst()).satisfies(c -> {
-            assertThat(c.getVolumeMounts()).extracting(VolumeMount::getMountPath).contains(folder);
+            assertThat(c.getVolumeMounts()).extracting(VolumeMount::getMountPath).containsAll(needed);
             assertThat(c.getEnv()).extracting(EnvVar::getValue).contains(folder);
         });
     }
 
     @Test
-    void the_network_policy_allows_all_ingress_to_the_operator_unless_it_is_disabled(ControlPlane plane)
+    void the_network_policy_opens_only_the_ports_in_use_and_only_to_the_given_peers(ControlPlane plane)
             throws IOException {
-        var policy = one(HelmChart.dryRun(plane), NetworkPolicy.class, "quorate").getSpec();
-
-        assertThat(policy.getPodSelector().getMatchLabels()).containsEntry("app.kubernetes.io/component", "operator");
-        assertThat(policy.getIngress()).containsExactly(new NetworkPolicyIngressRule());
+        assertThat(ingress(plane, "admission.gate=Webhook,networkPolicy.agentsFrom[0].ipBlock.cidr=10.0.0.0/16"))
+                .isEqualTo(Map.of(8080, List.of(), 8443, List.of("10.0.0.0/16"), 10250, List.of()));
+        assertThat(ingress(plane, "admission.gate=Webhook,agent.enabled=false")).containsOnlyKeys(8080, 10250);
         assertThat(named(HelmChart.dryRun(plane, "--set", "networkPolicy.enabled=false"), "NetworkPolicy")).isEmpty();
+    }
+
+    /** Returns the allowed address ranges by port. */
+    private static Map<Integer, List<String>> ingress(ControlPlane plane, String values) throws IOException {
+        var policy = one(HelmChart.dryRun(plane, "--set", values), NetworkPolicy.class, "quorate").getSpec();
+        assertThat(policy.getPodSelector().getMatchLabels()).containsEntry("app.kubernetes.io/component", "operator");
+        return policy.getIngress().stream()
+                .collect(Collectors.toMap(rule -> rule.getPorts().getFirst().getPort().getIntVal(),
+                        rule -> rule.getFrom().stream().map(peer -> peer.getIpBlock().getCidr()).toList()));
+    }
+
+    @Test
+    void the_chart_and_the_operator_have_the_same_exclusive_drivers_unless_the_value_is_set(ControlPlane plane)
+            throws IOException {
+        assertThat(exclusiveDrivers(HelmChart.dryRun(plane))).isEqualTo(SharedVolumes.DEFAULT.exclusiveDrivers());
+        assertThat(exclusiveDrivers(HelmChart.dryRun(plane, "--set", "fencing.exclusiveDrivers=null")))
+                .isEqualTo(SharedVolumes.DEFAULT.exclusiveDrivers());
+        assertThat(exclusiveDrivers(HelmChart.dryRun(plane, "--set-json", "fencing.exclusiveDrivers=[]"))).isEmpty();
+    }
+
+    private static Set<String> exclusiveDrivers(List<HasMetadata> made) {
+        var env = one(made, Deployment.class, "quorate").getSpec().getTemplate().getSpec().getContainers().getFirst()
+                .getEnv().stream()
+                .filter(e -> e.getValueFrom() == null)
+                .collect(Collectors.toMap(EnvVar::getName, e -> Objects.requireNonNullElse(e.getValue(), "")));
+        return Settings.from(env).sharedVolumes().exclusiveDrivers();
+    }
+
+    @Test
+    void pods_avoid_the_nodes_that_cannot_run_them(ControlPlane plane) throws IOException {
+        var made = HelmChart.dryRun(plane);
+
+        assertThat(excludedLabelValues(one(made, DaemonSet.class, "quorate-agent"))).containsExactly("fargate",
+                "virtual-kubelet");
+        assertThat(List.of(one(made, Deployment.class, "quorate"), one(made, Job.class, "quorate-check-uninstall")))
+                .allSatisfy(workload -> assertThat(excludedLabelValues(workload)).containsExactly("windows"));
+    }
+
+    private static List<String> excludedLabelValues(HasMetadata workload) {
+        return json(workload).at("/spec/template/spec/affinity/nodeAffinity").findPath("matchExpressions").valueStream()
+                .filter(e -> e.path("operator").asText().equals("NotIn")).map(e -> e.at("/values/0").asText()).toList();
     }
 
     @Test
@@ -251,6 +295,7 @@ class ChartTest {
             "networkPolicy.enabled=no | '/networkPolicy/enabled': got string, want boolean",
             "operator.replicas=0 | '/operator/replicas': minimum: got 0, want 1",
             "serviceAccount.name=x_y | serviceAccount.name: \"x_y\" is not a valid ServiceAccount name; use up to 63",
+            "fencing.exclusiveDrivers={a/b} | fencing.exclusiveDrivers[0]: \"a/b\" is not a valid CSI driver name; use one name per entry",
             "fencing.share=200 | '/fencing/share': maximum: got 200, want 100",
             "agent.enabled=true,agent.hold=1s | agent.hold: \"1s\" is out of range; it must be from 3s to 30s",
             "agent.enabled=true,agent.folder=here | agent.folder: \"here\" is not a valid absolute path; use a path such as /var",

@@ -1,6 +1,7 @@
 package io.quorate.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -13,6 +14,7 @@ import io.quorate.sampling.Area;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,10 +57,26 @@ class PodSecurityTest {
             await("an agent pod is admitted").atMost(Scene.PATIENCE)
                     .until(() -> plane.kubectl("get", "pods", "-A", "-o", "name").contains("quorate-agent"));
 
+            await("the policy for agent volumes applies")
+                    .untilAsserted(() -> assertThatThrownBy(() -> dryRunPod(plane, "", 1))
+                            .hasMessageContaining("only a pod with the label quorate.io/group may use"));
+            assertThatThrownBy(() -> dryRunPod(plane, "db", 2))
+                    .hasMessageContaining("only one volume of the CSI driver quorate.io");
+            assertThat(dryRunPod(plane, "db", 1)).contains("created");
+
             enforce(plane, "restricted");
             assertThat(install(plane)).doesNotContain(AGENTS_ADDED);
             assertThat(plane.kubectl("get", "daemonsets", "-A")).contains("quorate-agent");
         }
+    }
+
+    private static String dryRunPod(ControlPlane plane, String group, int agentVolumes) {
+        var volumes = IntStream.range(0, agentVolumes)
+                .mapToObj(i -> "{\"name\": \"v" + i + "\", \"csi\": {\"driver\": \"quorate.io\"}}").toList();
+        return plane.kubectl("-n", Cluster.INSTALLED, "run", "tenant", "--image=none", "--dry-run=server",
+                "--overrides",
+                "{\"metadata\": {\"labels\": {\"quorate.io/group\": \"" + group + "\"}}, \"spec\": {\"volumes\": "
+                        + volumes + "}}");
     }
 
     private static void enforce(ControlPlane plane, String level) {

@@ -92,6 +92,10 @@ class ReleasedApiTest {
                         labels.remove(List.of("app.kubernetes.io/version", "helm.sh/chart"));
                     }
                     stripMonitoringTexts(o);
+                    // The agent no longer mounts the kubelet's whole directory. QUORATE_KUBELET_FOLDER still shows the value's effect.
+                    Stream.of("volumes", "volumeMounts").flatMap(field -> o.findValues(field).stream())
+                            .forEach(list -> ((ArrayNode) list)
+                                    .removeIf(v -> v.path("name").asText().equals("kubelet")));
                     o.findValues("env").forEach(env -> ((ArrayNode) env)
                             .removeIf(v -> v.path("name").asText().equals("JAVA_TOOL_OPTIONS")));
                     found.put(o.get("kind").asText() + " " + o.at("/metadata/namespace").asText() + "/"

@@ -113,6 +113,25 @@ class NodeAgentTest {
                 .toArray(String[]::new));
     }
 
+    @Test
+    void an_agent_neither_keeps_other_volumes_mounted_nor_sees_the_kubelets_own_files() {
+        var node = story.node(3);
+        var volumes = "/var/lib/kubelet/pods/other-volume /var/lib/kubelet/plugins/other-volume";
+        var agent = "/proc/$(pgrep -nf '[i]o.quorate.agent.Main')";
+        node.shell("for v in " + volumes + "; do mkdir $v && mount -t tmpfs other $v; done");
+        var before = node.shell("echo " + agent);
+        node.signal("KILL", "io.quorate.agent.Main");
+        story.until("a new agent sees the volume", () -> !node.shell("echo " + agent).equals(before)
+                && node.shell("cat " + agent + "/mountinfo").contains("pods/other-volume"));
+
+        node.shell("umount " + volumes);
+
+        assertThat(node.shell("cat " + agent + "/mountinfo")).doesNotContain("other-volume");
+        assertThat(node.shell("ls " + agent + "/root/var/lib/kubelet").lines()).containsExactlyInAnyOrder("pods",
+                "plugins",
+                "plugins_registry", "pod-resources");
+    }
+
     /** An agent gets all its information from the operator. */
     @Test
     void an_agent_reads_nothing_from_the_api_server() {
