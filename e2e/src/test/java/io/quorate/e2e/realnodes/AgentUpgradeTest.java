@@ -101,7 +101,7 @@ class AgentUpgradeTest {
         var polls = new AtomicInteger();
         // The interval lets the operator write the status before the next annotation would conflict with that write.
         await("the released operator reports SuccessorReady").atMost(Duration.ofMinutes(2)).pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofSeconds(3)).untilAsserted(() -> {
+                .pollInterval(Duration.ofSeconds(3)).ignoreExceptions().untilAsserted(() -> {
                     story.kubectl("annotate", "--overwrite", "resourcegroup/db",
                             "example.com/poll=" + polls.incrementAndGet());
                     assertThat(story.kubectl("get", "resourcegroup/db", "-o",
