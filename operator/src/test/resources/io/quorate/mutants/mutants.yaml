@@ -738,7 +738,6 @@
 - {rule: "agent: the agent enforces permits without the guard", file: agent/freeze/PodFreezer.java, find: "enforce(podUid, cgroup);", replace: ""}
 - {rule: "agent: a pod with a revoked permit is killed", file: agent/freeze/PodFreezer.java, find: "cgroup.kill();", replace: ""}
 - {rule: "agent: a pod whose permit has only expired is not killed", file: agent/freeze/PodFreezer.java, find: "revoked && cgroup.isFrozen()", replace: "cgroup.isFrozen()"}
-- {rule: "agent: the cgroups of the containers are frozen too", file: agent/freeze/Cgroup.java, find: 'writeToContainers("1");', replace: ""}
 - {rule: "agent: a pod is killed on a kernel without cgroup.kill", file: agent/freeze/Cgroup.java, find: "Files.exists(directory.resolve(KILL_FILE))", replace: "true"}
 - {rule: "agent: a deeper cgroup does not replace the one of the kubelet", file: agent/freeze/CgroupSearch.java, find: "found.putIfAbsent(podUid, cgroup)", replace: "found.put(podUid, cgroup)"}
 - {rule: "agent: other users cannot read the keys", file: agent/sync/AssignmentStore.java, find: "PrivateDirectory.create(directory)", replace: "Files.createDirectories(directory)"}

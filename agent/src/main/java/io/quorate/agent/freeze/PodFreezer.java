@@ -54,7 +54,7 @@ public final class PodFreezer {
         this.errors = errors;
     }
 
-    /** Freezes the cgroup of each pod without a valid permit, and kills the pods whose permits are revoked. Never thaws a pod's cgroup. */
+    /** Freezes the cgroup of each pod without a valid permit, and kills the pods whose permits are revoked. Never thaws. */
     public void freezeExpired() {
         if (canSkipCheck()) {
             return;
@@ -132,11 +132,7 @@ public final class PodFreezer {
 
     private void enforce(String podUid, Cgroup cgroup) throws IOException {
         if (hasValidPermit(podUid)) {
-            if (frozenPods.contains(podUid)) {
-                // The guard does this too, because after a rollback the agent of 0.1.0 thaws only the pod's cgroup.
-                cgroup.thawContainers();
-                frozenPods.remove(podUid);
-            }
+            frozenPods.remove(podUid);
             return;
         }
         // Freeze the cgroup on every check, because the container runtime may have thawed it.

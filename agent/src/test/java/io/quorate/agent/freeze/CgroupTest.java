@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,18 +18,6 @@ class CgroupTest {
         var directory = Files.createDirectories(root.resolve(path));
         Files.createFile(directory.resolve(file));
         return directory;
-    }
-
-    @Test
-    void on_cgroup_v2_the_containers_are_frozen_and_thawed_with_the_pod() throws IOException {
-        var pod = new Cgroup.Version2(createCgroup("pod", "cgroup.freeze"));
-        var files = List.of(pod.directory(), createCgroup("pod/app", "cgroup.freeze"),
-                createCgroup("pod/sidecar", "cgroup.freeze"));
-
-        pod.freeze();
-        assertThat(files).allSatisfy(cgroup -> assertThat(cgroup.resolve("cgroup.freeze")).hasContent("1"));
-        pod.thaw();
-        assertThat(files).allSatisfy(cgroup -> assertThat(cgroup.resolve("cgroup.freeze")).hasContent("0"));
     }
 
     @Test

@@ -225,22 +225,4 @@ class PodFreezerTest {
         assertThat(pod.isAlive()).isTrue();
         assertThat(messages).singleElement().asString().startsWith("Froze the cgroup");
     }
-
-    /** The agent of 0.1.0 thaws only the pod's cgroup, and takes over from this guard in a rollback. */
-    @Test
-    void the_guard_thaws_the_containers_but_not_the_pod_when_the_permit_is_valid_again() throws IOException {
-        var podCgroup = Files.createDirectories(dir.resolve("other/kubepods/pod8a"));
-        var podFile = Files.createFile(podCgroup.resolve("cgroup.freeze"));
-        var containerFile = Files.createFile(Files.createDirectory(podCgroup.resolve("app")).resolve("cgroup.freeze"));
-        var guard = new PodFreezer(permits, dir.resolve("other"), BOOT, this::uptime, messages::add, messages::add);
-        permits.put("8a", new Permit("3f0c", 7, BOOT, Duration.ZERO, false));
-        guard.freezeExpired();
-        assertThat(containerFile).hasContent("1");
-
-        permits.put("8a", new Permit("3f0c", 7, BOOT, now.plusSeconds(8), false));
-        guard.freezeExpired();
-
-        assertThat(containerFile).hasContent("0");
-        assertThat(podFile).hasContent("1");
-    }
 }
