@@ -2,7 +2,7 @@ package io.quorate.agent;
 
 import io.quorate.agent.freeze.PermitStore;
 import io.quorate.agent.freeze.PodFreezer;
-import io.quorate.agent.host.BootClock;
+import io.quorate.agent.host.Host;
 import io.quorate.log.MinimalLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,8 +28,8 @@ public final class Guard {
         var log = MinimalLog.from(System.getenv(), System.err);
         var warnings = new RepeatFilter(log::warn);
         var errors = new RepeatFilter(log::error);
-        var freezer = new PodFreezer(new PermitStore(Path.of(args[0]), errors), Path.of(args[1]), BootClock.bootId(),
-                BootClock::uptime, warnings, errors);
+        var freezer = new PodFreezer(new PermitStore(Path.of(args[0]), errors), Host.current(Path.of(args[1])),
+                warnings, errors);
         var terminating = new AtomicBoolean();
         var checker = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {

@@ -4,6 +4,7 @@ import io.quorate.agent.csi.CsiNodeServer;
 import io.quorate.agent.csi.Kubelet;
 import io.quorate.agent.freeze.PermitStore;
 import io.quorate.agent.host.BootClock;
+import io.quorate.agent.host.Host;
 import io.quorate.agent.pods.PodSupervisor;
 import io.quorate.agent.pods.ReleasedPodStore;
 import io.quorate.agent.sync.AssignmentStore;
@@ -48,8 +49,7 @@ final class NodeAgent implements AutoCloseable {
                 settings.address());
         assignments = new AssignmentStore(stateDirectory.resolve("duties"));
         pods = new PodSupervisor(voting, new PermitStore(settings.permitDirectory(), LOG::error),
-                new ReleasedPodStore(stateDirectory.resolve("released")), settings.cgroupRoot(), BootClock.bootId(),
-                BootClock::uptime);
+                new ReleasedPodStore(stateDirectory.resolve("released")), Host.current(settings.cgroupRoot()));
         applyAssignments();
         var _ = scheduler.scheduleWithFixedDelay(loggingFailures("run a voting round", this::runRound), 0, 1,
                 TimeUnit.SECONDS);

@@ -31,6 +31,9 @@ public sealed interface Cgroup {
     /** Resumes all processes. */
     void thaw() throws IOException;
 
+    /** Undoes what {@link #freeze} did to the cgroups of the containers. Their processes stay frozen while the pod's cgroup is. */
+    void thawContainers() throws IOException;
+
     /** Kills all processes of a frozen cgroup. */
     void kill() throws IOException;
 
@@ -77,7 +80,11 @@ public sealed interface Cgroup {
         return pids;
     }
 
-    /** A cgroup in the unified hierarchy (cgroup v2). */
+    /**
+     * A cgroup in the unified hierarchy (cgroup v2). The containers' own cgroups are frozen too, for two reasons. systemd 252.4 to 255
+     * thaws the pod's slice when it stops a container. And runc reads only a container's own {@code cgroup.freeze}: if that is not set,
+     * an exec probe hangs for minutes instead of failing.
+     */
     record Version2(Path directory) implements Cgroup {
 
         private static final String FREEZE_FILE = "cgroup.freeze";
@@ -85,7 +92,10 @@ public sealed interface Cgroup {
         private static final String KILL_FILE = "cgroup.kill";
 
         @Override
-        public void freeze() throws IOException { write(FREEZE_FILE, "1"); }
+        public void freeze() throws IOException {
+            write(FREEZE_FILE, "1");
+            setContainersFrozen(true);
+        }
 
         @Override
         public boolean isFreezeRequested() throws IOException {
@@ -103,7 +113,29 @@ public sealed interface Cgroup {
         }
 
         @Override
-        public void thaw() throws IOException { write(FREEZE_FILE, "0"); }
+        public void thaw() throws IOException {
+            // The pod's cgroup comes last, so that isFreezeRequested stays true if this process dies in between.
+            thawContainers();
+            write(FREEZE_FILE, "0");
+        }
+
+        @Override
+        public void thawContainers() throws IOException { setContainersFrozen(false); }
+
+        /** A container without processes is always thawed, because runc refuses to delete a container that is frozen. */
+        private void setContainersFrozen(boolean frozen) throws IOException {
+            for (var container : CgroupSearch.children(directory)) {
+                try {
+                    var cgroup = new Version2(container);
+                    cgroup.write(FREEZE_FILE, frozen && cgroup.isPopulated() ? "1" : "0");
+                } catch (IOException e) {
+                    // The container may have just been removed.
+                    if (Files.exists(container)) {
+                        throw e;
+                    }
+                }
+            }
+        }
 
         @Override
         public void kill() throws IOException {
@@ -144,6 +176,10 @@ public sealed interface Cgroup {
 
         @Override
         public void thaw() throws IOException { writeState("THAWED"); }
+
+        /** With version 1, the containers' cgroups report the state of the pod's, so only that one is frozen. */
+        @Override
+        public void thawContainers() {}
 
         @Override
         public void kill() throws IOException {

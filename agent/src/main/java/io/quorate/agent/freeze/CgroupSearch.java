@@ -3,6 +3,7 @@ package io.quorate.agent.freeze;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,13 +75,24 @@ final class CgroupSearch {
                 : name);
     }
 
-    /** Returns the cgroups directly below one, or none if it has just been deleted or its user has made it unreadable. */
+    /** The agent has no capability to override file permissions, and a user can make a delegated cgroup unreadable. */
     private static List<Path> readableChildren(Path cgroup) {
+        try {
+            return children(cgroup);
+        } catch (IOException _) {
+            return List.of();
+        }
+    }
+
+    /** Returns the cgroups directly below one, or none if it has just been deleted. */
+    static List<Path> children(Path cgroup) throws IOException {
         var children = new ArrayList<Path>();
         try (var entries = Files.newDirectoryStream(cgroup, Files::isDirectory)) {
             entries.forEach(children::add);
-        } catch (IOException | DirectoryIteratorException _) {
+        } catch (NoSuchFileException _) {
             return List.of();
+        } catch (DirectoryIteratorException e) {
+            throw e.getCause();
         }
         return children;
     }

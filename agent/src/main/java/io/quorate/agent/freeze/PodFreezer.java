@@ -1,5 +1,6 @@
 package io.quorate.agent.freeze;
 
+import io.quorate.agent.host.Host;
 import io.quorate.wire.Permit;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -27,6 +28,7 @@ public final class PodFreezer {
     private final Path cgroupRoot;
     private final String bootId;
     private final Supplier<Duration> uptime;
+    private final PauseDetector pauses;
     private final Consumer<String> warnings;
     private final Consumer<String> errors;
     /** By pod UID. */
@@ -36,26 +38,29 @@ public final class PodFreezer {
     /** The permits as last read, by pod UID. */
     private Map<String, Optional<Permit>> permits = Map.of();
     private Duration lastRefresh = Duration.ZERO;
+    /** Created in advance, because linking a lambda would delay the first freeze. */
+    private final CgroupAction enforcement = this::enforce;
 
     /**
-     * @param cgroupRoot the mount point of the cgroup file system
-     * @param uptime the time since the boot that {@code bootId} identifies
      * @param warnings receives a message when a cgroup is frozen or thawed
      * @param errors receives a message for each failure
      */
-    public PodFreezer(PermitStore store, Path cgroupRoot, String bootId, Supplier<Duration> uptime,
-            Consumer<String> warnings,
-            Consumer<String> errors) {
+    public PodFreezer(PermitStore store, Host host, Consumer<String> warnings, Consumer<String> errors) {
         this.store = store;
-        this.cgroupRoot = cgroupRoot;
-        this.bootId = bootId;
-        this.uptime = uptime;
+        cgroupRoot = host.cgroupRoot();
+        bootId = host.bootId();
+        uptime = host.uptime();
+        pauses = new PauseDetector(host.hardwareClock(), uptime);
         this.warnings = warnings;
         this.errors = errors;
     }
 
-    /** Freezes the cgroup of each pod without a valid permit, and kills the pods whose permits are revoked. Never thaws. */
+    /** Freezes the cgroup of each pod without a valid permit, and kills the pods whose permits are revoked. Never thaws a pod's cgroup. */
     public void freezeExpired() {
+        if (pauses.check(permits.values())) {
+            // The group may already run on another node, so do not even wait for the permit files.
+            forEachCgroup(enforcement);
+        }
         if (canSkipCheck()) {
             return;
         }
@@ -64,7 +69,7 @@ public final class PodFreezer {
         } catch (IOException | RuntimeException e) {
             errors.accept("Cannot list the permit directory; enforcing the permits that were read last: " + e);
         }
-        forEachCgroup(this::enforce);
+        forEachCgroup(enforcement);
     }
 
     /** Returns whether this instance keeps any process frozen. A cgroup that cannot be read has been deleted. */
@@ -88,7 +93,9 @@ public final class PodFreezer {
             var now = uptime.get();
             return !startRefreshIfDue(now)
                     && permits.values().stream()
-                            .allMatch(p -> p.filter(permit -> permit.isValid(bootId, now)).isPresent());
+                            .allMatch(p -> p
+                                    .filter(permit -> permit.isValid(bootId, now) && !pauses.hasExpired(permit, now))
+                                    .isPresent());
         } catch (RuntimeException _) {
             return false;
         }
@@ -118,6 +125,7 @@ public final class PodFreezer {
      */
     public void reconcile(Map<String, Optional<Permit>> current) {
         permits = current;
+        pauses.check(permits.values());
         // Check all cgroups periodically: the guard may have frozen one based on a permit that has since been renewed.
         var checkAll = startRefreshIfDue();
         forEachCgroup((podUid, cgroup) -> {
@@ -132,7 +140,11 @@ public final class PodFreezer {
 
     private void enforce(String podUid, Cgroup cgroup) throws IOException {
         if (hasValidPermit(podUid)) {
-            frozenPods.remove(podUid);
+            if (frozenPods.contains(podUid)) {
+                // The guard does this too, because after a rollback the agent of 0.1.0 thaws only the pod's cgroup.
+                cgroup.thawContainers();
+                frozenPods.remove(podUid);
+            }
             return;
         }
         // Freeze the cgroup on every check, because the container runtime may have thawed it.
@@ -151,7 +163,8 @@ public final class PodFreezer {
     /** Fails safe: no permit is valid while the clock cannot be read. */
     private boolean hasValidPermit(String podUid) {
         try {
-            return permits.get(podUid).filter(p -> p.isValid(bootId, uptime.get())).isPresent();
+            return permits.get(podUid)
+                    .filter(p -> p.isValid(bootId, uptime.get()) && !pauses.hasExpired(p, uptime.get())).isPresent();
         } catch (RuntimeException e) {
             errors.accept("Cannot read /proc/uptime; treating the permit of pod " + podUid + " as expired: " + e);
             return false;

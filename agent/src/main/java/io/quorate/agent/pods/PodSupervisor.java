@@ -4,6 +4,7 @@ import io.quorate.agent.csi.StartGate;
 import io.quorate.agent.freeze.Cgroup;
 import io.quorate.agent.freeze.PermitStore;
 import io.quorate.agent.freeze.PodFreezer;
+import io.quorate.agent.host.Host;
 import io.quorate.agent.vote.VotingService;
 import io.quorate.wire.Assignment;
 import io.quorate.wire.Permit;
@@ -53,19 +54,14 @@ public final class PodSupervisor implements StartGate {
     /** The uptime at which a permitted pod last could not start because it had no cgroup. */
     private volatile Optional<Duration> cgroupMissingAt = Optional.empty();
 
-    /**
-     * @param cgroupRoot the mount point of the cgroup file system
-     * @param uptime the time since the boot that {@code bootId} identifies
-     */
-    public PodSupervisor(VotingService voting, PermitStore permits, ReleasedPodStore releasedPods, Path cgroupRoot,
-            String bootId, Supplier<Duration> uptime) {
+    public PodSupervisor(VotingService voting, PermitStore permits, ReleasedPodStore releasedPods, Host host) {
         this.voting = voting;
         this.permits = permits;
         this.releasedPods = releasedPods;
-        this.cgroupRoot = cgroupRoot;
-        this.bootId = bootId;
-        this.uptime = uptime;
-        freezer = new PodFreezer(permits, cgroupRoot, bootId, uptime, LOG::warn, LOG::error);
+        cgroupRoot = host.cgroupRoot();
+        bootId = host.bootId();
+        uptime = host.uptime();
+        freezer = new PodFreezer(permits, host, LOG::warn, LOG::error);
     }
 
     /** Renews the permits, releases the leases of groups that have left, and freezes or thaws cgroups. Runs twice a second. */

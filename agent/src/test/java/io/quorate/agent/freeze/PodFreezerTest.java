@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.agent.Guard;
 import io.quorate.agent.host.BootClock;
+import io.quorate.agent.host.Host;
 import io.quorate.wire.Permit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,14 +37,21 @@ class PodFreezerTest {
     @BeforeEach
     void createFreezer() throws IOException {
         pod = createPod(dir);
+        setHardwareClock(1000);
         permits = new PermitStore(dir.resolve("permits"), System.out::println);
-        freezer = new PodFreezer(permits, pod.cgroupRoot(), BOOT, this::uptime, messages::add, messages::add);
+        freezer = new PodFreezer(permits, host(pod.cgroupRoot()), messages::add, messages::add);
     }
 
     TestPod createPod(Path scratch) throws IOException { return new FakePod(scratch); }
 
     @AfterEach
     void removePod() throws IOException { pod.close(); }
+
+    private Host host(Path cgroupRoot) { return new Host(cgroupRoot, BOOT, this::uptime, dir.resolve("rtc")); }
+
+    private void setHardwareClock(long seconds) throws IOException {
+        Files.writeString(dir.resolve("rtc"), seconds + "\n");
+    }
 
     private Duration uptime() {
         if (clockFails) {
@@ -224,5 +232,51 @@ class PodFreezerTest {
         pod.assertFrozen();
         assertThat(pod.isAlive()).isTrue();
         assertThat(messages).singleElement().asString().startsWith("Froze the cgroup");
+    }
+
+    /** The agent of 0.1.0 thaws only the pod's cgroup, and takes over from this guard in a rollback. */
+    @Test
+    void the_guard_thaws_the_containers_but_not_the_pod_when_the_permit_is_valid_again() throws IOException {
+        var podCgroup = Files.createDirectories(dir.resolve("other/kubepods/pod8a"));
+        var podFile = Files.createFile(podCgroup.resolve("cgroup.freeze"));
+        var containerFile = Files.createFile(Files.createDirectory(podCgroup.resolve("app")).resolve("cgroup.freeze"));
+        Files.writeString(containerFile.resolveSibling("cgroup.events"), "populated 1\n");
+        var guard = new PodFreezer(permits, host(dir.resolve("other")), messages::add, messages::add);
+        permits.put("8a", new Permit("3f0c", 7, BOOT, Duration.ZERO, false));
+        guard.freezeExpired();
+        assertThat(containerFile).hasContent("1");
+
+        permits.put("8a", new Permit("3f0c", 7, BOOT, now.plusSeconds(8), false));
+        guard.freezeExpired();
+
+        assertThat(containerFile).hasContent("0");
+        assertThat(podFile).hasContent("1");
+    }
+
+    @Test
+    void a_pause_of_the_machine_freezes_the_cgroup_until_new_votes_arrive() throws Exception {
+        grantPermit(false);
+        freezer.freezeExpired();
+        freezer.freezeExpired();
+
+        setHardwareClock(1020);
+        freezer.freezeExpired();
+        pod.assertFrozen();
+
+        now = now.plusSeconds(4);
+        grantPermit(false);
+        freezer.reconcile(permits.readAll());
+        pod.assertWriting();
+    }
+
+    @Test
+    void the_agent_notices_a_pause_without_the_guard() throws Exception {
+        grantPermit(false);
+        freezer.reconcile(permits.readAll());
+
+        setHardwareClock(1020);
+        freezer.reconcile(permits.readAll());
+
+        pod.assertFrozen();
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.agent.freeze.FakePod;
 import io.quorate.agent.freeze.PermitStore;
 import io.quorate.agent.freeze.TestPod;
+import io.quorate.agent.host.Host;
 import io.quorate.agent.vote.VoterStateStore;
 import io.quorate.agent.vote.VotingService;
 import io.quorate.core.voting.LeaseTiming;
@@ -83,8 +84,8 @@ class PodSupervisorTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         var supervisor = new PodSupervisor(service,
                 new PermitStore(dir.resolve("permits-" + node), System.out::println),
-                new ReleasedPodStore(dir.resolve("released-" + node)), pod.cgroupRoot(), "boot-1",
-                now::get);
+                new ReleasedPodStore(dir.resolve("released-" + node)), new Host(pod.cgroupRoot(), "boot-1",
+                        now::get, dir.resolve("no-rtc")));
         if (node < voting.size()) {
             voting.set(node, service);
             supervisors.set(node, supervisor);
@@ -167,8 +168,8 @@ class PodSupervisorTest {
                     new Assignment(GROUP, "shop/orders-db", KEY, Map.of(), 1, Optional.empty(), false, 0, Map.of(),
                             Set.of("db-0")));
             var supervisor = new PodSupervisor(service, new PermitStore(dir.resolve("permits"), System.out::println),
-                    new ReleasedPodStore(dir.resolve("released")), dir, "boot-1",
-                    () -> now.updateAndGet(t -> t.plusSeconds(1)));
+                    new ReleasedPodStore(dir.resolve("released")), new Host(dir, "boot-1",
+                            () -> now.updateAndGet(t -> t.plusSeconds(1)), dir.resolve("no-rtc")));
             assertThat(supervisor.problem()).isEmpty();
 
             assertThat(supervisor.awaitAdmission("db-0", () -> true)).isEmpty();
@@ -254,7 +255,8 @@ class PodSupervisorTest {
 
         var rebooted = new PodSupervisor(voting.getFirst(),
                 new PermitStore(dir.resolve("permits-after-reboot"), System.out::println),
-                new ReleasedPodStore(dir.resolve("released-0")), pod.cgroupRoot(), "boot-2", now::get);
+                new ReleasedPodStore(dir.resolve("released-0")),
+                new Host(pod.cgroupRoot(), "boot-2", now::get, dir.resolve("no-rtc")));
         voting.getFirst().remove(GROUP);
 
         assertThat(rebooted.tryAdmit(pod.uid())).hasValue(1);
