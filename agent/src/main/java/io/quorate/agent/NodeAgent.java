@@ -146,6 +146,7 @@ final class NodeAgent implements AutoCloseable {
             // This process still holds the state directory, so a successor has not replaced the socket.
             csiServer.deregister();
         }
+        voting.announceRollback();
         close();
     }
 

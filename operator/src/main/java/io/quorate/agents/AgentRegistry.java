@@ -56,8 +56,15 @@ public final class AgentRegistry implements Agents {
      *
      * @param groups the agent's state for each group, by UID
      * @param error why the agent cannot serve groups; empty if it can
+     * @param withoutPairKeys the groups for which the agent has no pair keys; empty if it does not support them
      */
-    private record AgentState(AssignmentPlanner.Agent agent, Map<String, SyncRequest.GroupState> groups, String error) {
+    private record AgentState(AssignmentPlanner.Agent agent, Map<String, SyncRequest.GroupState> groups, String error,
+            Optional<Set<String>> withoutPairKeys) {
+
+        /** Also true for a group that the agent does not know yet, because its first assignment will contain the keys. */
+        boolean hasPairKeys(String uid) {
+            return withoutPairKeys.filter(uids -> !uids.contains(uid)).isPresent();
+        }
 
         Optional<VotingConfig> config(String uid) {
             return Optional.ofNullable(groups.get(uid)).flatMap(SyncRequest.GroupState::config);
@@ -65,7 +72,8 @@ public final class AgentRegistry implements Agents {
 
         /** Returns whether the two states agree in everything that assignments depend on. */
         boolean yieldsSameAssignments(AgentState other) {
-            return agent.equals(other.agent()) && configs().equals(other.configs());
+            return agent.equals(other.agent()) && configs().equals(other.configs())
+                    && withoutPairKeys.equals(other.withoutPairKeys());
         }
 
         /** Returns whether this earlier state had a valid lease under the config that is reported now. */
@@ -87,6 +95,7 @@ public final class AgentRegistry implements Agents {
 
     private final String instanceId = UUID.randomUUID().toString();
     private final UnaryOperator<String> groupKeys;
+    private final PairKeys pairKeys;
     private final Optional<LeaseTiming> timing;
     private final Map<String, LongPollSlot> slots = new ConcurrentHashMap<>();
     private final Map<String, AgentState> agents = new HashMap<>();
@@ -107,7 +116,7 @@ public final class AgentRegistry implements Agents {
     private record Isolation(Duration since, Set<String> groups) {}
 
     /**
-     * @param groupKeys maps a group's UID to its HMAC key, which is the same in every replica
+     * @param groupKeys maps a group's UID, or the name of a pair of members, to its HMAC key, which is the same in every replica
      * @param timing empty if all groups are to run without votes ({@code agent.leaving})
      */
     public AgentRegistry(UnaryOperator<String> groupKeys, Optional<LeaseTiming> timing) {
@@ -117,6 +126,7 @@ public final class AgentRegistry implements Agents {
     /** @param clock a monotonic clock */
     public AgentRegistry(UnaryOperator<String> groupKeys, Optional<LeaseTiming> timing, Supplier<Duration> clock) {
         this.groupKeys = groupKeys;
+        pairKeys = new PairKeys(groupKeys);
         this.timing = timing;
         this.clock = clock;
         connectivity = new PeerConnectivity(clock);
@@ -175,7 +185,7 @@ public final class AgentRegistry implements Agents {
      */
     synchronized List<Declaration> recordSync(String node, SyncRequest request) {
         var agentState = new AgentState(AssignmentPlanner.Agent.of(node, request), request.groupsByUid(),
-                Objects.requireNonNullElse(request.error(), ""));
+                Objects.requireNonNullElse(request.error(), ""), Optional.ofNullable(request.withoutPairKeys()));
         var before = agents.put(node, agentState);
         isolations.remove(node);
         if (before == null || !before.yieldsSameAssignments(agentState)) {
@@ -369,7 +379,8 @@ public final class AgentRegistry implements Agents {
         var unassigned = new HashSet<>(group.assignedNodes());
         unassigned.removeAll(assignments.keySet());
         unassigned.forEach(n -> slot(n).remove(uid));
-        assignments.forEach((node, assignment) -> slot(node).put(assignment));
+        assignments.forEach((node, assignment) -> slot(node).put(pairKeys.addTo(assignment,
+                knownAgents.get(node).member(), peer -> agents.get(peer.node()).hasPairKeys(uid))));
         var assignedConfig = assignments.values().stream().flatMap(assignment -> assignment.config().stream())
                 .findFirst();
         var before = Optional

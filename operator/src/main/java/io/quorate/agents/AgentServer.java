@@ -61,7 +61,7 @@ public final class AgentServer {
     }
 
     /**
-     * Returns a function from a group's UID to the HMAC key for the group's vote messages. The keys are derived from
+     * Returns a function from a group's UID, or the name of a pair of members, to an HMAC key for vote messages. The keys are derived from
      * the shared Secret, so every replica computes the same ones.
      *
      * @throws IllegalStateException if the chart's Secret is missing

@@ -645,6 +645,8 @@
 - {rule: the token of another user is rejected, file: agents/AgentTokens.java, find: ".filter(u -> agentUser.equals(u.getUsername()))", replace: ""}
 - {rule: a token for another audience is rejected, file: agents/AgentTokens.java, find: ".filter(_ -> status.getAudiences().contains(AUDIENCE))", replace: ""}
 - {rule: a token is not cached beyond its expiry, file: agents/AgentTokens.java, find: "expiry(token).filter(cacheEnd::isAfter).orElse(cacheEnd)", replace: "cacheEnd"}
+- {rule: each pair of members has its own key, file: agents/PairKeys.java, find: "name(self), name(peer)", replace: '"", ""'}
+- {rule: a pair key is exclusive only if the peer has it, file: agents/PairKeys.java, find: "hasPairKeys.test(peer)", replace: "true"}
 - {rule: a flood displaces only its own requests, file: serving/RequestBudget.java, find: "return oldest.get(heaviest);", replace: "return requests.getFirst();"}
 - {rule: a new operator learns the voting config from the active node, file: agents/AgentRegistry.java, find: ".or(() -> reportedConfig(uid, record)).or(group::config)", replace: ".or(group::config)"}
 - {rule: the seal of a node that has lost its disk does not count, file: agents/AgentRegistry.java, find: "filter(state -> state.agent().member().equals(voter))", replace: "filter(_ -> true)"}
@@ -708,6 +710,11 @@
 - {rule: "agent: the HMAC covers the sender and the echo", file: agent/vote/VotePacketCodec.java, find: "mac.update(header);", replace: ""}
 - {rule: "agent: the HMAC covers the message", file: agent/vote/VotePacketCodec.java, find: "mac.doFinal(body)", replace: "mac.doFinal()"}
 - {rule: "agent: a packet of another version is dropped", file: agent/vote/VotePacketCodec.java, find: "datagram.get() != VERSION", replace: "datagram.get() == 0"}
+- {rule: "agent: the group key does not sign for a peer with a pair key", file: agent/vote/VoteKeys.java, find: "pair.exclusive() &&", replace: "false &&"}
+- {rule: "agent: no packet counts in the name of this node", file: agent/vote/VoteKeys.java, find: "&& !peer.equals(self)", replace: ""}
+- {rule: "agent: no packet counts from an unknown member", file: agent/vote/VoteKeys.java, find: "a.peers().containsKey(peer) &&", replace: ""}
+- {rule: "agent: a rollback notice cannot be extended", file: agent/vote/VoteKeys.java, find: "rolledBackUntil.putIfAbsent(", replace: "rolledBackUntil.put("}
+- {rule: "agent: a replayed rollback notice is ignored", file: agent/vote/VotingService.java, find: "if (fresh) {", replace: "if (true) {"}
 - {rule: "agent: a replayed request counts only as a pre-vote", file: agent/vote/VotingService.java, find: "fresh ? request : request.asPreVote()", replace: "request"}
 - {rule: "agent: an echo is fresh for two nonce intervals at most", file: agent/vote/VotingService.java, find: "echoAge == 0 || echoAge == 1", replace: "echoAge >= 0 && echoAge <= 2"}
 - {rule: "agent: the nonce changes over time", file: agent/vote/VotingService.java, find: "+ uptime.get().dividedBy(NONCE_INTERVAL)", replace: ""}
@@ -737,7 +744,11 @@
 - {rule: "agent: a cgroup is thawed only with a valid permit", file: agent/freeze/PodFreezer.java, find: "&& hasValidPermit(podUid)", replace: ""}
 - {rule: "agent: the agent enforces permits without the guard", file: agent/freeze/PodFreezer.java, find: "enforce(podUid, cgroup);", replace: ""}
 - {rule: "agent: a pod with a revoked permit is killed", file: agent/freeze/PodFreezer.java, find: "cgroup.kill();", replace: ""}
+- {rule: "agent: a permit counts the time of a pause", file: agent/freeze/PodFreezer.java, find: "&& !pauses.hasExpired(p, uptime.get())", replace: ""}
+- {rule: "agent: votes from before a pause do not renew a permit", file: agent/freeze/PauseDetector.java, find: "group.getValue().plus(RENEWAL_LAG)", replace: "group.getValue()"}
 - {rule: "agent: a pod whose permit has only expired is not killed", file: agent/freeze/PodFreezer.java, find: "revoked && cgroup.isFrozen()", replace: "cgroup.isFrozen()"}
+- {rule: "agent: the cgroups of the containers are frozen too", file: agent/freeze/Cgroup.java, find: "setContainersFrozen(true);", replace: ""}
+- {rule: "agent: a container without processes is thawed", file: agent/freeze/Cgroup.java, find: "frozen && cgroup.isPopulated()", replace: "frozen"}
 - {rule: "agent: a pod is killed on a kernel without cgroup.kill", file: agent/freeze/Cgroup.java, find: "Files.exists(directory.resolve(KILL_FILE))", replace: "true"}
 - {rule: "agent: a deeper cgroup does not replace the one of the kubelet", file: agent/freeze/CgroupSearch.java, find: "found.putIfAbsent(podUid, cgroup)", replace: "found.put(podUid, cgroup)"}
 - {rule: "agent: other users cannot read the keys", file: agent/sync/AssignmentStore.java, find: "PrivateDirectory.create(directory)", replace: "Files.createDirectories(directory)"}

@@ -15,7 +15,7 @@ import java.util.Set;
  * The operator's instructions to one node's agent about one group that lists the node.
  *
  * @param name the group's namespace and name, as in {@code shop/orders-db}
- * @param key the HMAC key for the group's vote messages, which only the group's nodes receive
+ * @param key the HMAC key that all of the group's nodes share. It is used only with peers that may lack a pair key
  * @param peers the UDP address of the agent on each of the group's nodes, including this one
  * @param epoch the epoch of the group's latest claim, on any node
  * @param config the quorum lease under which this node runs the group. If it is empty, the node only votes, or runs
@@ -25,10 +25,11 @@ import java.util.Set;
  * @param epochToSeal the epoch up to which the node is asked to seal, or 0
  * @param settledEpochs earlier epochs whose pods are proven stopped, each with the node that ran them
  * @param pods the UIDs of the pods that the operator has admitted to this node under this epoch
+ * @param pairKeys this node's key for each of its peers
  */
 public record Assignment(String groupUid, String name, String key, Map<Member, InetSocketAddress> peers, long epoch,
         Optional<VotingConfig> config, boolean withdrawn, long epochToSeal, Map<Long, String> settledEpochs,
-        Set<String> pods) {
+        Set<String> pods, Map<Member, PairKey> pairKeys) {
 
     public Assignment {
         if (key.isEmpty()) {
@@ -38,6 +39,19 @@ public record Assignment(String groupUid, String name, String key, Map<Member, I
         peers = Map.copyOf(peers);
         settledEpochs = Map.copyOf(settledEpochs);
         pods = Set.copyOf(pods);
+        pairKeys = Map.copyOf(pairKeys);
+    }
+
+    /** Creates an assignment without pair keys. */
+    public Assignment(String groupUid, String name, String key, Map<Member, InetSocketAddress> peers, long epoch,
+            Optional<VotingConfig> config, boolean withdrawn, long epochToSeal, Map<Long, String> settledEpochs,
+            Set<String> pods) {
+        this(groupUid, name, key, peers, epoch, config, withdrawn, epochToSeal, settledEpochs, pods, Map.of());
+    }
+
+    public Assignment withPairKeys(Map<Member, PairKey> keys) {
+        return new Assignment(groupUid, name, key, peers, epoch, config, withdrawn, epochToSeal, settledEpochs, pods,
+                keys);
     }
 
     /**
@@ -46,7 +60,7 @@ public record Assignment(String groupUid, String name, String key, Map<Member, I
      */
     public Assignment updatedBy(Assignment next) {
         if (epoch != next.epoch) {
-            return next;
+            return next.withPairKeys(mergedPairKeys(next, next.peers.keySet()));
         }
         var allPeers = new HashMap<>(peers);
         allPeers.putAll(next.peers);
@@ -54,7 +68,19 @@ public record Assignment(String groupUid, String name, String key, Map<Member, I
         return new Assignment(next.groupUid, next.name, next.key, allPeers, next.epoch,
                 next.config.filter(_ -> !isWithdrawn),
                 isWithdrawn,
-                next.epochToSeal, next.settledEpochs, next.pods);
+                next.epochToSeal, next.settledEpochs, next.pods, mergedPairKeys(next, allPeers.keySet()));
+    }
+
+    /**
+     * After a rollback, the operator of 0.1.0 lists peers without pair keys. This node keeps signing with the keys that it has, because
+     * those peers may not have heard from that operator yet.
+     */
+    private Map<Member, PairKey> mergedPairKeys(Assignment next, Set<Member> retainedPeers) {
+        var merged = new HashMap<>(pairKeys);
+        merged.keySet().retainAll(retainedPeers);
+        merged.replaceAll((peer, known) -> next.peers.containsKey(peer) ? new PairKey(known.key(), false) : known);
+        merged.putAll(next.pairKeys);
+        return merged;
     }
 
     /**
@@ -67,7 +93,7 @@ public record Assignment(String groupUid, String name, String key, Map<Member, I
                 : new Assignment(groupUid, name, key, peers, epoch,
                         holder.filter(h -> !h.released()).map(LeaseHolder::config)
                                 .filter(cfg -> cfg.epoch() == epoch),
-                        false, epochToSeal, settledEpochs, pods);
+                        false, epochToSeal, settledEpochs, pods, pairKeys);
     }
 
     /**

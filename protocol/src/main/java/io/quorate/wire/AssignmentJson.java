@@ -1,6 +1,7 @@
 package io.quorate.wire;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quorate.core.voting.Member;
 import io.quorate.json.Json;
@@ -37,9 +38,14 @@ public record AssignmentJson(int schema, String group, String name, String key, 
      * A peer's identity and UDP endpoint.
      *
      * @param address an IP address literal, so that voting does not depend on DNS
+     * @param pairKey null for the receiving node itself, and from the operator of 0.1.0
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Owner(String node, long number, String address, int port) {}
+    public record Owner(String node, long number, String address, int port,
+            @JsonInclude(JsonInclude.Include.NON_NULL) PairKey pairKey) {
+
+        Member member() { return new Member(node, number); }
+    }
 
     /** Serializes an assignment. Equal assignments yield identical text. */
     public static String write(Assignment assignment) {
@@ -50,7 +56,7 @@ public record AssignmentJson(int schema, String group, String name, String key, 
         return new AssignmentJson(SCHEMA, assignment.groupUid(), assignment.name(), assignment.key(), assignment.peers()
                 .entrySet().stream()
                 .map(o -> new Owner(o.getKey().node(), o.getKey().number(), o.getValue().getAddress().getHostAddress(),
-                        o.getValue().getPort()))
+                        o.getValue().getPort(), assignment.pairKeys().get(o.getKey())))
                 .sorted(Comparator.comparing(Owner::node).thenComparingLong(Owner::number)).toList(),
                 assignment.epoch(),
                 assignment.config().map(VotingConfigJson::of).orElse(null), assignment.withdrawn(),
@@ -75,11 +81,13 @@ public record AssignmentJson(int schema, String group, String name, String key, 
             throw new IllegalArgumentException("The assignment is rejected because a required field is missing");
         }
         return new Assignment(group, name, key, owners.stream().collect(Collectors.toMap(
-                o -> new Member(o.node(), o.number()),
+                Owner::member,
                 o -> new InetSocketAddress(InetAddress.ofLiteral(o.address()), o.port()), (_, _) -> {
                     throw new IllegalArgumentException("The assignment is rejected because it lists an owner twice");
                 })), epoch,
                 Optional.ofNullable(config).map(VotingConfigJson::toConfig), withdrawn, sealed,
-                Objects.requireNonNullElse(settled, Map.of()), pods);
+                Objects.requireNonNullElse(settled, Map.of()), pods,
+                owners.stream().filter(o -> o.pairKey() != null)
+                        .collect(Collectors.toMap(Owner::member, Owner::pairKey)));
     }
 }

@@ -23,11 +23,19 @@ import java.util.stream.Collectors;
  * @param groups the groups for which the agent has an assignment
  * @param error why the agent cannot serve groups, such as a full disk; null if it can, or if its version does not
  *     report errors
+ * @param withoutPairKeys the UIDs of the groups whose stored assignment has no pair keys; null if the agent's version does not
+ *     support pair keys
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record SyncRequest(long number, String address, int port, @JsonProperty("known") String knownVersion,
         List<GroupState> groups,
-        @JsonProperty("trouble") String error) {
+        @JsonProperty("trouble") String error, @JsonInclude(JsonInclude.Include.NON_NULL) Set<String> withoutPairKeys) {
+
+    /** Creates the request of an agent that does not support pair keys. */
+    public SyncRequest(long number, String address, int port, String knownVersion, List<GroupState> groups,
+            String error) {
+        this(number, address, port, knownVersion, groups, error, null);
+    }
 
     /**
      * An agent's state for one group.
@@ -84,7 +92,7 @@ public record SyncRequest(long number, String address, int port, @JsonProperty("
     }
 
     public SyncRequest withError(String newError) {
-        return new SyncRequest(number, address, port, knownVersion, groups, newError);
+        return new SyncRequest(number, address, port, knownVersion, groups, newError, withoutPairKeys);
     }
 
     public Map<String, GroupState> groupsByUid() {

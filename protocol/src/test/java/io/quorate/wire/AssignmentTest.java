@@ -6,6 +6,8 @@ import io.quorate.core.voting.LeaseHolder;
 import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -125,5 +127,23 @@ class AssignmentTest {
 
         assertThat(assignment(true, 0, "db-0").permit(BOOT, Optional.of(holder), false))
                 .contains(permit(7, NOW.plusMillis(7544)));
+    }
+
+    @Test
+    void pair_keys_are_stored_and_outlast_an_operator_that_sends_none() {
+        var listed = new Member("w2", 2);
+        var unlisted = new Member("w3", 3);
+        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 7412);
+        var known = new Assignment("uid", "shop/db", "key", Map.of(listed, address, unlisted, address), 7,
+                Optional.empty(), false, 0,
+                Map.of(), Set.of(), Map.of(listed, new PairKey("a", true), unlisted, new PairKey("b", true)));
+        var fromOldOperator = new Assignment("uid", "shop/db", "key", Map.of(listed, address), 7, Optional.empty(),
+                false, 0, Map.of(),
+                Set.of());
+
+        assertThat(AssignmentJson.read(AssignmentJson.write(known))).isEqualTo(known);
+        assertThat(known.updatedBy(fromOldOperator).pairKeys()).containsOnly(Map.entry(listed, new PairKey("a", false)),
+                Map.entry(unlisted, new PairKey("b", true)));
+        assertThat(fromOldOperator.updatedBy(known)).isEqualTo(known);
     }
 }

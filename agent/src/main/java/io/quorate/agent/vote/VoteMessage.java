@@ -31,4 +31,7 @@ sealed interface VoteMessage {
 
     /** The sender will never run the group under this epoch again, so the receiver's vote is free before its lock expires. */
     record Release(String groupUid, long epoch) implements VoteMessage {}
+
+    /** The sender hands over to an agent of 0.1.0, which signs with the group's key only. */
+    record Rollback(String groupUid) implements VoteMessage {}
 }

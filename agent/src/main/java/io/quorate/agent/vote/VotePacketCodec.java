@@ -11,12 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Encodes vote packets as UDP datagrams. Each message is HMAC-signed with the key of its group, which only the group's owners have.
+ * Encodes vote packets as UDP datagrams. Each message is HMAC-signed with a key from {@link VoteKeys}.
  * Messages are not encrypted.
  *
  * <p>
@@ -40,10 +39,10 @@ import javax.crypto.spec.SecretKeySpec;
  *     18     8  request ID            request ID         0
  *     26     8  epoch                 highest epoch      epoch
  *     34     8  lock in milliseconds  0                  0
- *     42    16  the first 16 bytes of HMAC-SHA256(group key, header + bytes 0 to 41 of this message)
+ *     42    16  the first 16 bytes of HMAC-SHA256(key, header + bytes 0 to 41 of this message)
  * </pre>
  *
- * The HMAC covers the header, so a message cannot be attributed to another sender or be given a fresh echo.
+ * A rollback notice has type 3, the flag 1 and no other content. The HMAC covers the header, so a message cannot be attributed to another sender or be given a fresh echo.
  */
 final class VotePacketCodec {
 
@@ -62,28 +61,33 @@ final class VotePacketCodec {
     private static final byte REQUEST = 0;
     private static final byte RESPONSE = 1;
     private static final byte RELEASE = 2;
+    private static final byte ROLLBACK = 3;
 
-    private final Function<String, Optional<byte[]>> keys;
+    /** The HMAC keys for the messages between this node and its peers. */
+    interface Keys {
 
-    /** @param keys returns the HMAC key for a group UID, or empty if this node has no assignment for the group */
-    VotePacketCodec(Function<String, Optional<byte[]>> keys) {
+        /** Returns the keys to sign with, and to accept. Empty if the group is unknown, or the member is not a peer in it. */
+        List<byte[]> of(String groupUid, Member peer);
+    }
+
+    private final Keys keys;
+
+    VotePacketCodec(Keys keys) {
         this.keys = keys;
     }
 
-    /** Splits the packet into as many datagrams as needed. Omits the messages of groups without a key. */
-    List<ByteBuffer> encode(VotePacket packet) {
+    /** Splits the packet into as many datagrams as needed. Each message is written once for each key of its group and receiver. */
+    List<ByteBuffer> encode(VotePacket packet, Member receiver) {
         var header = encodeHeader(packet.sender(), packet.nonce(), packet.echo());
         var datagrams = new ArrayList<ByteBuffer>();
         for (var message : packet.messages()) {
-            var key = keys.apply(message.groupUid());
-            if (key.isEmpty()) {
-                continue;
-            }
-            if (datagrams.isEmpty() || datagrams.getLast().remaining() < BODY_BYTES + HMAC_BYTES) {
-                datagrams.add(ByteBuffer.allocate(MAX_SENT_BYTES).put(header));
-            }
             var body = encodeBody(message);
-            datagrams.getLast().put(body).put(hmac(key.get(), header, body));
+            for (var key : keys.of(message.groupUid(), receiver)) {
+                if (datagrams.isEmpty() || datagrams.getLast().remaining() < BODY_BYTES + HMAC_BYTES) {
+                    datagrams.add(ByteBuffer.allocate(MAX_SENT_BYTES).put(header));
+                }
+                datagrams.getLast().put(body).put(hmac(key, header, body));
+            }
         }
         datagrams.forEach(ByteBuffer::flip);
         return datagrams;
@@ -110,8 +114,9 @@ final class VotePacketCodec {
                 var body = new byte[BODY_BYTES];
                 var signature = new byte[HMAC_BYTES];
                 datagram.get(body).get(signature);
-                decodeBody(body).filter(message -> keys.apply(message.groupUid())
-                        .filter(key -> MessageDigest.isEqual(signature, hmac(key, header, body))).isPresent())
+                decodeBody(body)
+                        .filter(message -> keys.of(message.groupUid(), sender).stream()
+                                .anyMatch(key -> MessageDigest.isEqual(signature, hmac(key, header, body))))
                         .ifPresent(messages::add);
             }
             return Optional.of(new VotePacket(sender, nonce, echo, messages));
@@ -133,6 +138,7 @@ final class VotePacketCodec {
                 encodeBody(m, REQUEST, m.wantsVote(), m.requestId(), m.epoch(), m.lock().toMillis());
             case VoteMessage.Response m -> encodeBody(m, RESPONSE, m.granted(), m.requestId(), m.highestEpoch(), 0);
             case VoteMessage.Release m -> encodeBody(m, RELEASE, true, 0, m.epoch(), 0);
+            case VoteMessage.Rollback m -> encodeBody(m, ROLLBACK, true, 0, 0, 0);
         };
     }
 
@@ -157,6 +163,7 @@ final class VotePacketCodec {
             case REQUEST -> Optional.of(new VoteMessage.Request(groupUid, requestId, epoch, lock, flag));
             case RESPONSE -> Optional.of(new VoteMessage.Response(groupUid, requestId, epoch, flag));
             case RELEASE -> Optional.of(new VoteMessage.Release(groupUid, epoch));
+            case ROLLBACK -> Optional.of(new VoteMessage.Rollback(groupUid));
             default -> Optional.empty();
         };
     }

@@ -35,6 +35,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * lock              locked by the process that uses the directory
  * next              locked by a process that is waiting for the directory
+ * next-pair-keys    also locked by that process, unless it is an agent of 0.1.0
  * state/member      the node's name and random member number
  * state/GROUP_UID   one {@link VoterStateJson} per group
  * broken-N/         an earlier state directory that was set aside
@@ -46,6 +47,7 @@ public final class VoterStateStore implements AutoCloseable {
     private static final String OWNER_ONLY = "rwx------";
     private static final String MEMBER_FILE = "member";
     private static final String SUCCESSOR_LOCK_FILE = "next";
+    private static final String PAIR_KEYS_LOCK_FILE = "next-pair-keys";
 
     private final Path stateDirectory;
     private final FileChannel directoryLock;
@@ -83,7 +85,9 @@ public final class VoterStateStore implements AutoCloseable {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY)));
         var directoryLock = openLockFile(directory, "lock");
         try {
-            try (var successorLock = openLockFile(directory, SUCCESSOR_LOCK_FILE)) {
+            try (var pairKeysLock = openLockFile(directory, PAIR_KEYS_LOCK_FILE);
+                    var successorLock = openLockFile(directory, SUCCESSOR_LOCK_FILE)) {
+                pairKeysLock.lock();
                 successorLock.lock();
                 directoryLock.lock();
             }
@@ -110,7 +114,16 @@ public final class VoterStateStore implements AutoCloseable {
 
     /** Returns whether another process is waiting in {@link #open}. */
     boolean hasSuccessor() throws IOException {
-        try (var file = openLockFile(stateDirectory.getParent(), SUCCESSOR_LOCK_FILE); var lock = file.tryLock()) {
+        return isLocked(SUCCESSOR_LOCK_FILE);
+    }
+
+    /** Returns whether the waiting process is an agent of 0.1.0. */
+    boolean successorLacksPairKeys() throws IOException {
+        return hasSuccessor() && !isLocked(PAIR_KEYS_LOCK_FILE);
+    }
+
+    private boolean isLocked(String name) throws IOException {
+        try (var file = openLockFile(stateDirectory.getParent(), name); var lock = file.tryLock()) {
             return lock == null;
         } catch (OverlappingFileLockException _) {
             return true;

@@ -3,17 +3,18 @@ package io.quorate.agent.vote;
 import io.quorate.core.voting.LeaseHolder;
 import io.quorate.core.voting.Member;
 import io.quorate.wire.Assignment;
+import io.quorate.wire.ReachabilityProbe;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -46,6 +48,8 @@ public final class VotingService implements AutoCloseable {
     /** Limits concurrent fsyncs. They run off the listener thread, so that a slow disk does not delay incoming responses. */
     private static final int MAX_WRITER_THREADS = 8;
     private static final Duration NONCE_INTERVAL = Duration.ofSeconds(5);
+    /** No later round repeats a notice that is lost. */
+    private static final int ROLLBACK_NOTICE_COPIES = 3;
 
     private final VoterStateStore store;
     private final Supplier<Duration> uptime;
@@ -62,8 +66,8 @@ public final class VotingService implements AutoCloseable {
     private final Map<String, Assignment> assignments = new ConcurrentHashMap<>();
     /** Until when to announce a released lease. After that time the peers' locks have expired anyway. */
     private final Map<String, Duration> announceReleaseUntil = new ConcurrentHashMap<>();
-    private final VotePacketCodec codec = new VotePacketCodec(
-            groupUid -> assignment(groupUid).map(a -> a.key().getBytes(StandardCharsets.UTF_8)));
+    private final VoteKeys keys;
+    private final VotePacketCodec codec;
     /** The groups whose release is being persisted. */
     private final Set<String> pendingReleases = ConcurrentHashMap.newKeySet();
     private final ExecutorService releaseWriter = Executors
@@ -83,6 +87,8 @@ public final class VotingService implements AutoCloseable {
             throws IOException {
         this.store = store;
         this.uptime = uptime;
+        keys = new VoteKeys(store.self(), this::assignment, uptime);
+        codec = new VotePacketCodec(keys);
         store.groups().forEach(this::voter);
         channel = DatagramChannel.open().bind(address);
         this.address = (InetSocketAddress) channel.getLocalAddress();
@@ -222,14 +228,25 @@ public final class VotingService implements AutoCloseable {
     /** Sends a request for each group that this node is assigned to run, and announces each recently released lease. */
     public void runRound() {
         announceReleaseUntil.values().removeIf(deadline -> uptime.get().compareTo(deadline) >= 0);
-        sendToPeers(assignments.values(), _ -> true);
+        sendToPeers(assignments.values(), this::nextMessage, _ -> true);
+    }
+
+    /** Tells the peers to accept the groups' keys from this node again, if the successor is an agent without pair keys. */
+    public void announceRollback() throws IOException {
+        if (store.successorLacksPairKeys()) {
+            for (var copy = 0; copy < ROLLBACK_NOTICE_COPIES; copy++) {
+                sendToPeers(assignments.values(), a -> Optional.of(new VoteMessage.Rollback(a.groupUid())),
+                        peer -> !peer.equals(self()));
+            }
+        }
     }
 
     /** Batches the messages of all given groups into one packet per peer. */
-    private void sendToPeers(Collection<Assignment> groups, Predicate<Member> recipients) {
+    private void sendToPeers(Collection<Assignment> groups, Function<Assignment, Optional<VoteMessage>> messageFor,
+            Predicate<Member> recipients) {
         var outbox = new HashMap<Map.Entry<Member, InetSocketAddress>, List<VoteMessage>>();
         for (var assignment : groups) {
-            nextMessage(assignment).ifPresent(message -> assignment.peers().entrySet().stream()
+            messageFor.apply(assignment).ifPresent(message -> assignment.peers().entrySet().stream()
                     .filter(peer -> recipients.test(peer.getKey()))
                     .forEach(peer -> outbox.computeIfAbsent(peer, _ -> new ArrayList<>()).add(message)));
         }
@@ -239,7 +256,7 @@ public final class VotingService implements AutoCloseable {
                 voteWriters.execute(() -> messages
                         .forEach(m -> respond(self(), m).ifPresent(response -> onResponse(self(), response, false))));
             } else {
-                send(peer.getValue(), messages, peerNonces.getOrDefault(peer.getKey(), 0L));
+                send(peer.getKey(), peer.getValue(), messages, peerNonces.getOrDefault(peer.getKey(), 0L));
             }
         });
     }
@@ -258,8 +275,13 @@ public final class VotingService implements AutoCloseable {
         var datagram = ByteBuffer.allocate(VotePacketCodec.MAX_DATAGRAM_BYTES);
         while (channel.isOpen()) {
             try {
-                channel.receive(datagram.clear());
-                codec.decode(datagram.flip()).ifPresent(this::onPacket);
+                var source = channel.receive(datagram.clear());
+                var probeReply = ReachabilityProbe.replyTo(datagram.flip());
+                if (probeReply.isPresent()) {
+                    channel.send(probeReply.get(), source);
+                } else {
+                    codec.decode(datagram).ifPresent(this::onPacket);
+                }
             } catch (ClosedChannelException _) {
                 return;
             } catch (IOException | RuntimeException | OutOfMemoryError e) {
@@ -283,10 +305,16 @@ public final class VotingService implements AutoCloseable {
         var learnedNonce = previousNonce == null
                 || packet.nonce() != previousNonce && packet.nonce() != previousNonce + 1;
         var forWriter = new ArrayList<VoteMessage>();
-        for (var message : packet.messages()) {
+        // During an upgrade, a message arrives once per key.
+        for (var message : new LinkedHashSet<>(packet.messages())) {
             switch (message) {
                 case VoteMessage.Request request -> forWriter.add(fresh ? request : request.asPreVote());
                 case VoteMessage.Release _ -> forWriter.add(message);
+                case VoteMessage.Rollback _ -> {
+                    if (fresh) {
+                        keys.onRollback(message.groupUid(), packet.sender());
+                    }
+                }
                 case VoteMessage.Response response -> onResponse(packet.sender(), response, learnedNonce);
             }
         }
@@ -300,7 +328,7 @@ public final class VotingService implements AutoCloseable {
                             r -> responses.computeIfAbsent(peerAddress.orElseThrow(), _ -> new ArrayList<>()).add(r));
                 }
                 // Echo the nonce of this very packet, so that the peer accepts the response as fresh even on first contact.
-                responses.forEach((peer, messages) -> send(peer, messages, packet.nonce()));
+                responses.forEach((peer, messages) -> send(packet.sender(), peer, messages, packet.nonce()));
             });
         }
     }
@@ -313,7 +341,7 @@ public final class VotingService implements AutoCloseable {
     private void onResponse(Member voter, VoteMessage.Response response, boolean learnedNonce) {
         var preVoteSucceeded = voter(response.groupUid()).recordResponse(voter, response);
         if (preVoteSucceeded || learnedNonce) {
-            sendToPeers(assignment(response.groupUid()).stream().toList(),
+            sendToPeers(assignment(response.groupUid()).stream().toList(), this::nextMessage,
                     peer -> preVoteSucceeded || peer.equals(voter));
         }
     }
@@ -329,7 +357,7 @@ public final class VotingService implements AutoCloseable {
                     voter.onRelease(sender, release);
                     yield Optional.empty();
                 }
-                case VoteMessage.Response _ -> Optional.empty();
+                case VoteMessage.Response _,VoteMessage.Rollback _ -> Optional.empty();
             };
         } catch (IOException e) {
             LOG.error("Cannot persist the vote for node {} in group {}; the request gets no response: {}",
@@ -340,8 +368,8 @@ public final class VotingService implements AutoCloseable {
     }
 
     /** @param echo the last nonce received from the peer */
-    private void send(InetSocketAddress peer, List<VoteMessage> messages, long echo) {
-        for (var datagram : codec.encode(new VotePacket(self(), currentNonce(), echo, messages))) {
+    private void send(Member receiver, InetSocketAddress peer, List<VoteMessage> messages, long echo) {
+        for (var datagram : codec.encode(new VotePacket(self(), currentNonce(), echo, messages), receiver)) {
             try {
                 channel.send(datagram, peer);
             } catch (IOException | RuntimeException e) {

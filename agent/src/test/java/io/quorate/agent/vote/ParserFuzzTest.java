@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -72,7 +71,7 @@ class ParserFuzzTest {
     @Test
     void a_damaged_packet_yields_only_messages_that_its_sender_signed() throws IOException {
         var key = sample("packets/key.txt").strip().getBytes(StandardCharsets.UTF_8);
-        var codec = new VotePacketCodec(_ -> Optional.of(key));
+        var codec = new VotePacketCodec((_, _) -> List.of(key));
         var bytes = HexFormat.of().parseHex(sample("packets/two-groups.hex").strip());
         var sent = codec.decode(ByteBuffer.wrap(bytes)).orElseThrow();
         var withMessages = 0;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.quorate.agent.ReleasedAgentSamples;
+import io.quorate.core.voting.Member;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,12 +37,12 @@ class ReleasedPacketsTest {
     void a_packet_is_decoded_completely_and_encoded_identically(String name, List<VoteMessage> messages)
             throws IOException {
         var key = sample("key.txt").getBytes(StandardCharsets.UTF_8);
-        var codec = new VotePacketCodec(_ -> Optional.of(key));
+        var codec = new VotePacketCodec((_, _) -> List.of(key));
         var bytes = HexFormat.of().parseHex(sample(name + ".hex"));
         var packet = new VotePacket(WORKER_2, 3, 4, messages);
 
         assertThat(codec.decode(ByteBuffer.wrap(bytes))).contains(packet);
-        assertThat(codec.encode(packet)).containsExactly(ByteBuffer.wrap(bytes));
+        assertThat(codec.encode(packet, new Member("worker-1", 1))).containsExactly(ByteBuffer.wrap(bytes));
     }
 
     private static String sample(String name) throws IOException {

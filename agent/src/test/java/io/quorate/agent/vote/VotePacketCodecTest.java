@@ -17,16 +17,17 @@ class VotePacketCodecTest {
     private static final String DB = "3f0c9a52-6a1e-4c57-9a3e-0f4d2a6b8c11";
     private static final String MQ = "c1b5f3f0-0b3d-4d07-8f0d-7f6f1c0f9a22";
     private static final Member SENDER = new Member("w1", 11);
+    private static final Member RECEIVER = new Member("w2", 22);
     private static final VoteMessage.Request REQUEST = new VoteMessage.Request(DB, -5, 7, Duration.ofSeconds(10), true);
 
     private static VotePacketCodec codecWithKeys(Map<String, String> keys) {
-        return new VotePacketCodec(g -> Optional.ofNullable(keys.get(g)).map(String::getBytes));
+        return new VotePacketCodec((g, _) -> Optional.ofNullable(keys.get(g)).map(String::getBytes).stream().toList());
     }
 
     private final VotePacketCodec codec = codecWithKeys(Map.of(DB, "secret", MQ, "other"));
 
     private ByteBuffer encode(VoteMessage... messages) {
-        return codec.encode(new VotePacket(SENDER, 3, 4, List.of(messages))).getFirst();
+        return codec.encode(new VotePacket(SENDER, 3, 4, List.of(messages)), RECEIVER).getFirst();
     }
 
     @Test
@@ -34,14 +35,15 @@ class VotePacketCodecTest {
         var packet = new VotePacket(SENDER, 3, 4,
                 List.of(REQUEST, new VoteMessage.Request(MQ, 6, 1, Duration.ofSeconds(5), false),
                         new VoteMessage.Response(DB, -5, 8, true), new VoteMessage.Response(MQ, 6, 1, false),
-                        new VoteMessage.Release(DB, 7)));
+                        new VoteMessage.Release(DB, 7), new VoteMessage.Rollback(DB)));
 
-        assertThat(codec.encode(packet)).singleElement().satisfies(d -> assertThat(codec.decode(d)).contains(packet));
+        assertThat(codec.encode(packet, RECEIVER)).singleElement()
+                .satisfies(d -> assertThat(codec.decode(d)).contains(packet));
     }
 
     @Test
     void many_messages_are_split_into_several_datagrams() {
-        var datagrams = codec.encode(new VotePacket(SENDER, 3, 4, Collections.nCopies(60, REQUEST)));
+        var datagrams = codec.encode(new VotePacket(SENDER, 3, 4, Collections.nCopies(60, REQUEST)), RECEIVER);
 
         assertThat(datagrams).hasSize(3).allSatisfy(d -> assertThat(d.remaining()).isLessThanOrEqualTo(1200));
         assertThat(datagrams.stream().mapToInt(d -> codec.decode(d).orElseThrow().messages().size()).sum())
@@ -51,7 +53,8 @@ class VotePacketCodecTest {
     @Test
     void a_message_signed_with_the_wrong_key_is_dropped() {
         var wrongKey = codecWithKeys(Map.of(DB, "guessed", MQ, "other"));
-        var packet = wrongKey.encode(new VotePacket(SENDER, 3, 4, List.of(REQUEST, new VoteMessage.Release(MQ, 7))))
+        var packet = wrongKey
+                .encode(new VotePacket(SENDER, 3, 4, List.of(REQUEST, new VoteMessage.Release(MQ, 7))), RECEIVER)
                 .getFirst();
 
         assertThat(codec.decode(packet).orElseThrow().messages()).containsExactly(new VoteMessage.Release(MQ, 7));
@@ -74,7 +77,7 @@ class VotePacketCodecTest {
 
     @Test
     void messages_of_unknown_groups_are_dropped() {
-        assertThat(codecWithKeys(Map.of()).encode(new VotePacket(SENDER, 3, 4, List.of(REQUEST)))).isEmpty();
+        assertThat(codecWithKeys(Map.of()).encode(new VotePacket(SENDER, 3, 4, List.of(REQUEST)), RECEIVER)).isEmpty();
         assertThat(codecWithKeys(Map.of()).decode(encode(REQUEST))).contains(new VotePacket(SENDER, 3, 4, List.of()));
     }
 

@@ -6,13 +6,17 @@ import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
 import io.quorate.wire.Assignment;
+import io.quorate.wire.PairKey;
+import io.quorate.wire.ReachabilityProbe;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +37,14 @@ class VotingServiceTest {
     private static final String GROUP = UUID.randomUUID().toString();
     private static final String NAME = "shop/orders-db";
     private static final String KEY = "secret";
+    private static final String GROUP_KEY = "shared";
     private static final Member REQUESTER = new Member("w2", 2);
 
     @TempDir
     Path dir;
 
     private final AtomicReference<Duration> now = new AtomicReference<>(Duration.ofMinutes(1));
-    private final VotePacketCodec codec = new VotePacketCodec(_ -> Optional.of(KEY.getBytes(StandardCharsets.UTF_8)));
+    private final VotePacketCodec codec = new VotePacketCodec((_, _) -> List.of(KEY.getBytes(StandardCharsets.UTF_8)));
 
     @Test
     void a_replayed_request_is_not_granted() throws IOException {
@@ -126,16 +131,90 @@ class VotingServiceTest {
         }
     }
 
-    private ByteBuffer request(long echo) {
-        return codec.encode(new VotePacket(REQUESTER, 7, echo,
-                List.of(new VoteMessage.Request(GROUP, echo, 1, Duration.ofSeconds(10), true)))).getFirst();
+    @Test
+    void a_handover_to_an_agent_without_pair_keys_is_announced() throws IOException {
+        var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (var channel = DatagramChannel.open().bind(loopback);
+                var service = new VotingService(VoterStateStore.open(dir, "w1"), now::get, loopback);
+                var next = FileChannel.open(dir.resolve("next"), StandardOpenOption.WRITE);
+                var nextPairKeys = FileChannel.open(dir.resolve("next-pair-keys"), StandardOpenOption.WRITE)) {
+            service.assign(withPairKey(channel));
+            next.lock();
+            try (var _ = nextPairKeys.lock()) {
+                service.announceRollback();
+            }
+            assertThat(exchange(channel, service, request(0)).messages()).as("a current successor needs no notice")
+                    .singleElement().isInstanceOf(VoteMessage.Response.class);
+
+            service.announceRollback();
+
+            assertThat(receive(channel).messages()).containsExactly(new VoteMessage.Rollback(GROUP));
+        }
+    }
+
+    @Test
+    void the_group_key_counts_only_after_a_fresh_rollback_notice() throws IOException {
+        var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        var oldAgent = new VotePacketCodec((_, _) -> List.of(GROUP_KEY.getBytes(StandardCharsets.UTF_8)));
+        try (var channel = DatagramChannel.open().bind(loopback);
+                var service = new VotingService(VoterStateStore.open(dir, "w1"), now::get, loopback)) {
+            service.assign(withPairKey(channel));
+            var nonce = exchange(channel, service, request(0)).nonce();
+
+            channel.send(rollbackNotice(nonce - 2), service.address());
+            channel.send(request(0), service.address());
+            assertThat(oldAgent.decode(receiveDatagram(channel)).orElseThrow().messages()).isEmpty();
+
+            channel.send(rollbackNotice(nonce), service.address());
+            channel.send(request(oldAgent, nonce), service.address());
+            assertThat(isGranted(oldAgent.decode(receiveDatagram(channel)).orElseThrow())).isTrue();
+        }
+    }
+
+    @Test
+    void a_reachability_probe_is_answered() throws IOException {
+        var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (var channel = DatagramChannel.open().bind(loopback);
+                var service = new VotingService(VoterStateStore.open(dir, "w1"), now::get, loopback)) {
+            channel.send(new ReachabilityProbe(1).reply(), service.address());
+            channel.send(new ReachabilityProbe(2).request(), service.address());
+
+            assertThat(receiveDatagram(channel)).isEqualTo(new ReachabilityProbe(2).reply());
+        }
+    }
+
+    private static Assignment withPairKey(DatagramChannel peer) throws IOException {
+        return new Assignment(GROUP, NAME, GROUP_KEY, Map.of(REQUESTER, (InetSocketAddress) peer.getLocalAddress()), 1,
+                Optional.empty(), false, 0, Map.of(), Set.of(), Map.of(REQUESTER, new PairKey(KEY, true)));
+    }
+
+    private ByteBuffer rollbackNotice(long echo) {
+        return codec.encode(new VotePacket(REQUESTER, 7, echo, List.of(new VoteMessage.Rollback(GROUP))), REQUESTER)
+                .getFirst();
+    }
+
+    private ByteBuffer request(long echo) { return request(codec, echo); }
+
+    private static ByteBuffer request(VotePacketCodec signer, long echo) {
+        return signer
+                .encode(new VotePacket(REQUESTER, 7, echo,
+                        List.of(new VoteMessage.Request(GROUP, echo, 1, Duration.ofSeconds(10), true))), REQUESTER)
+                .getFirst();
     }
 
     private VotePacket exchange(DatagramChannel channel, VotingService service, ByteBuffer request) throws IOException {
         channel.send(request.duplicate(), service.address());
-        var response = ByteBuffer.allocate(VotePacketCodec.MAX_DATAGRAM_BYTES);
-        channel.receive(response);
-        return codec.decode(response.flip()).orElseThrow();
+        return receive(channel);
+    }
+
+    private VotePacket receive(DatagramChannel channel) throws IOException {
+        return codec.decode(receiveDatagram(channel)).orElseThrow();
+    }
+
+    private static ByteBuffer receiveDatagram(DatagramChannel channel) throws IOException {
+        var datagram = ByteBuffer.allocate(VotePacketCodec.MAX_DATAGRAM_BYTES);
+        channel.receive(datagram);
+        return datagram.flip();
     }
 
     private static boolean isGranted(VotePacket response) {

@@ -1,0 +1,31 @@
+package io.quorate.wire;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/**
+ * A datagram that checks whether an agent's UDP port is reachable. It is not authenticated and has no effect on votes. The reply is as
+ * large as the request and is not answered, so probes can neither amplify traffic nor loop.
+ *
+ * @param id a random number that the reply repeats
+ */
+public record ReachabilityProbe(long id) {
+
+    public static final int BYTES = 1 + Long.BYTES;
+    /** The first byte. That of a vote packet is its version, which counts from 1. */
+    private static final byte REQUEST = -1;
+    private static final byte REPLY = -2;
+
+    public ByteBuffer request() { return encode(REQUEST); }
+
+    public ByteBuffer reply() { return encode(REPLY); }
+
+    /** Returns the reply if the datagram is a probe's request. Does not consume the datagram. */
+    public static Optional<ByteBuffer> replyTo(ByteBuffer datagram) {
+        return datagram.remaining() == BYTES && datagram.get(datagram.position()) == REQUEST
+                ? Optional.of(new ReachabilityProbe(datagram.getLong(datagram.position() + 1)).reply())
+                : Optional.empty();
+    }
+
+    private ByteBuffer encode(byte type) { return ByteBuffer.allocate(BYTES).put(type).putLong(id).flip(); }
+}
