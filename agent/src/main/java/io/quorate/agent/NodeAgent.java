@@ -59,11 +59,12 @@ final class NodeAgent implements AutoCloseable {
                 TimeUnit.MILLISECONDS);
         csiServer = new CsiNodeServer(settings.node(), settings.kubeletDirectory(), pods);
         kubelet = new Kubelet(settings.kubeletDirectory());
-        operator = settings.operator().map(url -> new OperatorClient(url, settings.identityDirectory().resolve("token"),
-                settings.identityDirectory().resolve("ca.crt"), voting, pods, assignments, () -> {
-                    runRound();
-                    voting.sealEpochs();
-                }));
+        operator = Optional.of(settings.operator()).filter(urls -> !urls.isEmpty())
+                .map(urls -> new OperatorClient(urls, settings.identityDirectory().resolve("token"),
+                        settings.identityDirectory().resolve("ca.crt"), voting, pods, assignments, () -> {
+                            runRound();
+                            voting.sealEpochs();
+                        }));
     }
 
     /** Catches a task's failures, because the scheduler never runs a task again once it has thrown. */

@@ -2,11 +2,17 @@ package io.quorate.agent;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.InterfaceAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The agent's settings, read once in {@code main}.
@@ -17,13 +23,13 @@ import java.util.Optional;
  * @param permitDirectory a directory on a memory file system, shared with the guard
  * @param kubeletDirectory the kubelet's {@code --root-dir}
  * @param cgroupRoot the mount point of the cgroup file system
- * @param operator the URL of the operator's endpoint for agents; if empty, the agent uses only the assignments that are already stored
+ * @param operator the URLs of the operator's endpoint for agents, the preferred one first; if empty, the agent uses only the assignments that are already stored
  * @param identityDirectory the directory with the service account token and the operator's CA bundle
  * @param shutdownTimeout how long the agent keeps running after SIGTERM if no successor process appears
  */
 record Settings(String node, InetSocketAddress address, Path stateDirectory, Path permitDirectory,
         Path kubeletDirectory,
-        Path cgroupRoot, Optional<URI> operator, Path identityDirectory, Duration shutdownTimeout) {
+        Path cgroupRoot, List<URI> operator, Path identityDirectory, Duration shutdownTimeout) {
 
     /**
      * Reads the environment variables {@code QUORATE_*}.
@@ -34,14 +40,48 @@ record Settings(String node, InetSocketAddress address, Path stateDirectory, Pat
         var node = env.getOrDefault("QUORATE_NODE", "");
         check(!node.isBlank(), "QUORATE_NODE", node, "is not a node name; set it to spec.nodeName");
         return new Settings(node,
-                new InetSocketAddress(ipAddress(env.getOrDefault("QUORATE_ADDRESS", "")),
+                new InetSocketAddress(address(env),
                         number(env, "QUORATE_PORT", "7412", 65_535)),
                 directory(env, "QUORATE_FOLDER", "/var/lib/quorate"), directory(env, "QUORATE_PERMITS", "/run/quorate"),
                 directory(env, "QUORATE_KUBELET_FOLDER", "/var/lib/kubelet"),
                 directory(env, "QUORATE_CONTROL_GROUPS", "/sys/fs/cgroup"),
-                Optional.ofNullable(env.get("QUORATE_OPERATOR")).map(Settings::operatorUrl),
+                Optional.ofNullable(env.get("QUORATE_OPERATOR")).map(url -> operatorUrls(operatorUrl(url), env))
+                        .orElse(List.of()),
                 directory(env, "QUORATE_IDENTITY", "/var/run/secrets/quorate"),
                 Duration.ofSeconds(number(env, "QUORATE_PATIENCE", "30", 86_400)));
+    }
+
+    /** Returns the node's address, or the address of the same IP family on the interface that {@code QUORATE_INTERFACE} names. */
+    private static InetAddress address(Map<String, String> env) {
+        var hostIp = ipAddress(env.getOrDefault("QUORATE_ADDRESS", ""));
+        var name = env.getOrDefault("QUORATE_INTERFACE", "");
+        if (name.isEmpty()) {
+            return hostIp;
+        }
+        try {
+            return Stream.ofNullable(NetworkInterface.getByName(name)).flatMap(i -> i.getInterfaceAddresses().stream())
+                    .filter(a -> a.getAddress().getClass().equals(hostIp.getClass())
+                            && !a.getAddress().isLinkLocalAddress())
+                    // A floating address, as of kube-vip or keepalived, normally has the longest prefix.
+                    .min(Comparator.comparing(InterfaceAddress::getNetworkPrefixLength))
+                    .map(InterfaceAddress::getAddress)
+                    .orElseThrow(() -> new IllegalArgumentException("QUORATE_INTERFACE=" + name
+                            + " is not a network interface with an address of the same IP family as "
+                            + hostIp.getHostAddress()
+                            + "; set agent.interface to a name that ip address shows on every node"));
+        } catch (SocketException e) {
+            throw new IllegalArgumentException("QUORATE_INTERFACE=" + name + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Prefers the Service's cluster IP, which the kubelet provides, because the node that has failed may have run a DNS pod. */
+    private static List<URI> operatorUrls(URI named, Map<String, String> env) {
+        var host = env.get("QUORATE_AGENTS_SERVICE_HOST");
+        if (host == null || !named.getAuthority().startsWith("quorate-agents.")) {
+            return List.of(named);
+        }
+        return List.of(URI.create("https://" + (host.contains(":") ? "[" + host + "]" : host) + named.getPath()),
+                named);
     }
 
     private static InetAddress ipAddress(String value) {

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,11 +64,12 @@ public final class OperatorClient implements AutoCloseable {
     private String lastLoggedError = "";
 
     /**
+     * @param operator the preferred URL of the operator's Service, and optionally a fallback
      * @param tokenFile the service account token from which the operator learns this agent's node; the kubelet rotates it
      * @param caBundle the CA certificates that the operator's certificate must chain to; the kubelet updates this file too
      * @param onSync runs after each response has been persisted in {@code assignments}
      */
-    public OperatorClient(URI operator, Path tokenFile, Path caBundle, VotingService voting, PodSupervisor pods,
+    public OperatorClient(List<URI> operator, Path tokenFile, Path caBundle, VotingService voting, PodSupervisor pods,
             AssignmentStore assignments, Runnable onSync) {
         this.pods = pods;
         this.onSync = onSync;
@@ -100,7 +102,7 @@ public final class OperatorClient implements AutoCloseable {
                                 lastLoggedError);
                     }
                     consecutiveFailures++;
-                    if (endpoints.failOver()) {
+                    if (endpoints.failOver(consecutiveFailures)) {
                         continue;
                     }
                 }
@@ -186,7 +188,9 @@ public final class OperatorClient implements AutoCloseable {
                 voting.address().getPort(), knownVersion, voting.assignments().stream()
                         .map(a -> groupState(a, started.getOrDefault(a.groupUid(), List.of()), now)).toList(),
                 Optional.of(responseError).filter(e -> !e.isEmpty()).or(voting::problem).or(pods::problem)
-                        .orElse(null));
+                        .orElse(null),
+                voting.assignments().stream().filter(a -> a.pairKeys().size() < a.peers().size() - 1)
+                        .map(Assignment::groupUid).collect(Collectors.toSet()));
     }
 
     private SyncRequest.GroupState groupState(Assignment assignment, List<PodSupervisor.StartedPod> started,

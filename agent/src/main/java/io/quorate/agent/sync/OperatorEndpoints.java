@@ -1,6 +1,7 @@
 package io.quorate.agent.sync;
 
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -9,15 +10,21 @@ import java.util.Optional;
  */
 final class OperatorEndpoints {
 
-    private final URI service;
+    /** One in this many consecutive connection attempts uses the fallback URL. */
+    private static final int FALLBACK_INTERVAL = 8;
+
+    private final List<URI> serviceUrls;
+    private URI service;
     private Optional<URI> leader = Optional.empty();
     /** Whether the last response came over a pod address, and not through the Service. */
     private boolean reachedDirectly;
     /** A pod address that has never worked from this node. That replica is contacted through the Service only. */
     private Optional<URI> unreachable = Optional.empty();
 
-    OperatorEndpoints(URI service) {
-        this.service = service;
+    /** @param serviceUrls the preferred URL of the Service, and optionally a fallback */
+    OperatorEndpoints(List<URI> serviceUrls) {
+        this.serviceUrls = List.copyOf(serviceUrls);
+        service = serviceUrls.getFirst();
     }
 
     URI next() { return leader.orElse(service); }
@@ -30,8 +37,13 @@ final class OperatorEndpoints {
                 .filter(url -> !unreachable.equals(Optional.of(url)));
     }
 
-    /** Falls back to the Service after a failed request. Returns false if the failed request already used the Service. */
-    boolean failOver() {
+    /**
+     * Falls back to the Service after a failed request. Returns false if the failed request already used the Service.
+     *
+     * @param failures the number of failed requests since the last response of any kind, including this one
+     */
+    boolean failOver(int failures) {
+        service = failures % FALLBACK_INTERVAL == 0 ? serviceUrls.getLast() : serviceUrls.getFirst();
         var usedPodAddress = leader.isPresent();
         if (usedPodAddress && !reachedDirectly) {
             unreachable = leader;

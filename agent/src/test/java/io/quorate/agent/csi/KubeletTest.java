@@ -17,7 +17,7 @@ class KubeletTest {
     Path dir;
 
     @Test
-    void the_kubelet_is_running_while_one_of_its_sockets_accepts_connections() throws IOException {
+    void the_kubelet_is_running_while_its_socket_accepts_connections() throws IOException {
         var kubelet = new Kubelet(dir);
         assertThat(kubelet.isRunning()).isFalse();
 

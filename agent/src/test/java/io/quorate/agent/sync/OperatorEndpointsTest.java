@@ -3,6 +3,7 @@ package io.quorate.agent.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OperatorEndpointsTest {
@@ -10,7 +11,7 @@ class OperatorEndpointsTest {
     private static final URI SERVICE = URI.create("https://quorate-agents.quorate-system.svc/agents");
     private static final URI LEADER = URI.create("https://10.1.2.3:8443/agents");
 
-    private final OperatorEndpoints endpoints = new OperatorEndpoints(SERVICE);
+    private final OperatorEndpoints endpoints = new OperatorEndpoints(List.of(SERVICE));
 
     @Test
     void the_responding_replica_is_used_directly_until_a_request_fails() {
@@ -19,9 +20,9 @@ class OperatorEndpointsTest {
         assertThat(endpoints.next()).isEqualTo(LEADER);
         endpoints.onResponse("10.1.2.3:8443");
 
-        assertThat(endpoints.failOver()).as("the Service has not been tried yet").isTrue();
+        assertThat(endpoints.failOver(1)).as("the Service has not been tried yet").isTrue();
         assertThat(endpoints.next()).isEqualTo(SERVICE);
-        assertThat(endpoints.failOver()).isFalse();
+        assertThat(endpoints.failOver(1)).isFalse();
 
         endpoints.onResponse("10.1.2.3:8443");
         assertThat(endpoints.next()).as("the address has worked before").isEqualTo(LEADER);
@@ -38,12 +39,26 @@ class OperatorEndpointsTest {
     @Test
     void the_service_is_used_if_the_pod_address_never_worked() {
         endpoints.onResponse("10.1.2.3:8443");
-        endpoints.failOver();
+        endpoints.failOver(1);
 
         endpoints.onResponse("10.1.2.3:8443");
 
         assertThat(endpoints.next()).isEqualTo(SERVICE);
         endpoints.onResponse("10.1.2.4:8443");
         assertThat(endpoints.next()).isEqualTo(URI.create("https://10.1.2.4:8443/agents"));
+    }
+
+    @Test
+    void the_name_is_tried_only_after_the_cluster_ip_has_failed_repeatedly() {
+        var clusterIp = URI.create("https://10.96.0.7:443/agents");
+        var both = new OperatorEndpoints(List.of(clusterIp, SERVICE));
+        for (var failures = 1; failures <= 8; failures++) {
+            assertThat(both.next()).isEqualTo(clusterIp);
+            both.failOver(failures);
+        }
+        assertThat(both.next()).isEqualTo(SERVICE);
+
+        both.failOver(9);
+        assertThat(both.next()).isEqualTo(clusterIp);
     }
 }

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.quorate.agent.freeze.PermitStore;
 import io.quorate.agent.host.BootClock;
+import io.quorate.agent.host.Host;
 import io.quorate.agent.pods.PodSupervisor;
 import io.quorate.agent.pods.ReleasedPodStore;
 import io.quorate.agent.vote.VoterStateStore;
@@ -96,9 +97,9 @@ class OperatorClientTest {
                         loopback)) {
             Awaitility.await().until(server::hasCertificate);
             var pods = new PodSupervisor(voting, new PermitStore(dir.resolve("permits"), System.out::println),
-                    new ReleasedPodStore(dir.resolve("released")), dir, "boot-1",
-                    BootClock::uptime);
-            try (var _ = new OperatorClient(URI.create("https://localhost:" + server.port() + "/agents"),
+                    new ReleasedPodStore(dir.resolve("released")), new Host(dir, "boot-1",
+                            BootClock::uptime, dir.resolve("no-rtc")));
+            try (var _ = new OperatorClient(List.of(URI.create("https://localhost:" + server.port() + "/agents")),
                     dir.resolve("token"), dir.resolve("ca.crt"), voting, pods,
                     new AssignmentStore(dir.resolve("duties")),
                     () -> {})) {
@@ -141,9 +142,9 @@ class OperatorClientTest {
             active.runRound();
             Awaitility.await().until(() -> voter.votedFor(GROUP).isPresent());
             var pods = new PodSupervisor(voter, new PermitStore(dir.resolve("permits"), System.out::println),
-                    new ReleasedPodStore(dir.resolve("released")), dir, "boot-1",
-                    now::get);
-            try (var _ = new OperatorClient(URI.create("https://localhost:" + server.port() + "/agents"),
+                    new ReleasedPodStore(dir.resolve("released")), new Host(dir, "boot-1",
+                            now::get, dir.resolve("no-rtc")));
+            try (var _ = new OperatorClient(List.of(URI.create("https://localhost:" + server.port() + "/agents")),
                     dir.resolve("token"), dir.resolve("ca.crt"), voter, pods,
                     new AssignmentStore(dir.resolve("duties")),
                     () -> {})) {
