@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -29,8 +30,8 @@ final class CheckInstall implements Callable<Integer> {
     @ParentCommand
     private CommandLine parent;
 
-    @Option(names = "--operator-namespace", paramLabel = "NAME", defaultValue = "quorate-system", description = "The namespace in which Quorate is installed. Default: ${DEFAULT-VALUE}")
-    private String operatorNamespace;
+    @Mixin
+    private OperatorNamespace operator;
 
     @Option(names = "--lease", paramLabel = "NAME", defaultValue = "quorate", description = "The name of the operator's leader election Lease. Default: ${DEFAULT-VALUE}")
     private String lease;
@@ -43,7 +44,7 @@ final class CheckInstall implements Callable<Integer> {
         try (var client = parent.client()) {
             var out = spec.commandLine().getOut();
             out.println("Operator " + leader(client) + " is the leader");
-            var gates = new GateCheck(new KubernetesApi(client, operatorNamespace), System::nanoTime);
+            var gates = new GateCheck(new KubernetesApi(client, operator.name()), System::nanoTime);
             for (var namespace : namespaces) {
                 gates.missing(namespace).ifPresent(why -> {
                     throw new IllegalStateException(why);
@@ -71,11 +72,11 @@ final class CheckInstall implements Callable<Integer> {
     }
 
     private Optional<Lease> read(KubernetesClient client) {
-        return Optional.ofNullable(client.leases().inNamespace(operatorNamespace).withName(lease).get());
+        return Optional.ofNullable(client.leases().inNamespace(operator.name()).withName(lease).get());
     }
 
     private IllegalStateException noLeader(String why) {
-        return new IllegalStateException("No operator is the leader in namespace " + operatorNamespace + ": " + why
-                + "; check that the operator is running with kubectl get pods -n " + operatorNamespace);
+        return new IllegalStateException("No operator is the leader in namespace " + operator.name() + ": " + why
+                + "; check that the operator is running with kubectl get pods -n " + operator.name());
     }
 }

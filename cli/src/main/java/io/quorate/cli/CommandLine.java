@@ -15,6 +15,7 @@ import picocli.CommandLine.ScopeType;
 @Command(name = "kubectl quorate", mixinStandardHelpOptions = true, version = Version.NUMBER, subcommands = {
         ConfirmStopped.class,
         CheckInstall.class,
+        CheckAgents.class,
         CheckUninstall.class,
         ApplyCrds.class}, description = "Administer Quorate. The commands use your kubeconfig and your credentials, as"
                 + " kubectl does.")
