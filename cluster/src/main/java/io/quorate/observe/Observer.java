@@ -38,6 +38,7 @@ import io.quorate.port.Api;
 import io.quorate.port.ApiReader;
 import io.quorate.port.cache.CachingApi;
 import io.quorate.port.objects.AgentCsiDriver;
+import io.quorate.port.objects.Attachments;
 import io.quorate.record.GroupRecords;
 import io.quorate.record.NodeRecords;
 import io.quorate.record.UnreadableRecord;
@@ -129,7 +130,7 @@ public final class Observer {
             var why = Optional.ofNullable(aside.get(p.getMetadata().getUid()));
             var one = PodReading.of(p, PodReading.resource(p), declared.uid(), recorded.uid(), kubelets,
                     why.isEmpty() && stale(workloads, p, declared, made), began);
-            return why.map(one::setAside).orElse(one);
+            return why.map(one::setAside).orElseGet(() -> withBlockingAttachment(api, p, one, record));
         }).toList());
         var others = new LinkedHashMap<Pod, ObservedPod>();
         others(workloads, declared, pods, made).forEach((pod, resource) -> others.put(pod,
@@ -168,6 +169,16 @@ public final class Observer {
                         refusing, now));
         return Optional.of(new Observation(group, quorums.answered(state, group, seen.nodes), recorded.uid(),
                 recorded.version(), Map.copyOf(seen.versions), asked));
+    }
+
+    /** Only for pods with the agent's volume, because the operator may read VolumeAttachments only if agents are installed. */
+    private static ObservedPod withBlockingAttachment(ApiReader api, Pod pod, ObservedPod observed,
+            GroupRecord record) {
+        var awaitsVolumes = observed.node().isPresent() && observed.phase() == ObservedPod.Phase.PENDING
+                && AgentCsiDriver.hasAgentVolume(pod);
+        return awaitsVolumes
+                ? Attachments.blocking(api, pod, record.owners()).map(observed::withTrouble).orElse(observed)
+                : observed;
     }
 
     private AgentObservations testimony(String uid, GroupRecord record, List<Pod> pods) {

@@ -6,12 +6,15 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimVolumeSource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.port.Api;
 import io.quorate.port.ApiReader;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -30,6 +33,7 @@ public final class Attachments {
     /** The CSI external-attacher adds this finalizer only if the driver really has something to detach. */
     private static final String ATTACHER_FINALIZER_PREFIX = "external-attacher/";
     private static final List<String> READ_ONLY = List.of("ReadOnlyMany");
+    private static final List<String> MULTI_ATTACH = List.of("ReadOnlyMany", "ReadWriteMany");
     private static final Set<String> TERMINAL_PHASES = Set.of("Succeeded", "Failed");
 
     private Attachments() {}
@@ -39,7 +43,7 @@ public final class Attachments {
      * rejects that node's writes depends on the driver.
      */
     public static boolean isDetachable(ApiReader api, Pod pod, CSIPersistentVolumeSource volume) {
-        return api.volumeAttachment(name(volume, pod))
+        return api.volumeAttachment(name(volume, pod.getSpec().getNodeName()))
                 .filter(a -> a.getMetadata().getFinalizers().stream()
                         .anyMatch(f -> f.startsWith(ATTACHER_FINALIZER_PREFIX)))
                 .isPresent();
@@ -61,7 +65,29 @@ public final class Attachments {
         ClaimedVolumes
                 .volumes(api, ClaimedVolumes.claims(api, pod).filter(c -> claims.contains(c.getMetadata().getName())))
                 .map(PersistentVolume::getSpec).filter(v -> v.getCsi() != null && !v.getAccessModes().equals(READ_ONLY))
-                .map(v -> name(v.getCsi(), pod)).forEach(api::deleteVolumeAttachment);
+                .map(v -> name(v.getCsi(), pod.getSpec().getNodeName())).forEach(api::deleteVolumeAttachment);
+    }
+
+    /**
+     * Explains why a pod's volume cannot be attached yet, if it is still attached to another node.
+     *
+     * @param nodes the nodes on which an earlier pod may have run
+     */
+    public static Optional<String> blocking(ApiReader api, Pod pod, Collection<String> nodes) {
+        var others = nodes.stream().filter(node -> !node.equals(pod.getSpec().getNodeName())).toList();
+        return ClaimedVolumes.volumes(api, ClaimedVolumes.claims(api, pod)).map(PersistentVolume::getSpec)
+                .filter(v -> v.getCsi() != null && Collections.disjoint(v.getAccessModes(), MULTI_ATTACH))
+                .flatMap(v -> others.stream().flatMap(node -> api.volumeAttachment(name(v.getCsi(), node)).stream()))
+                .findFirst().map(Attachments::describe);
+    }
+
+    private static String describe(VolumeAttachment attachment) {
+        var spec = attachment.getSpec();
+        // The driver's message is left out: it may change with each retry, and every change would be a status write.
+        return "PersistentVolume " + spec.getSource().getPersistentVolumeName() + " is still attached to node "
+                + spec.getNodeName()
+                + " (VolumeAttachment " + attachment.getMetadata().getName() + "); if that node is lost and this lasts,"
+                + " power it off and give it the out-of-service taint";
     }
 
     /** Lists the pod's namespace and not its node, because RBAC may forbid listing pods in all namespaces. */
@@ -91,9 +117,9 @@ public final class Attachments {
     }
 
     /** Computes the VolumeAttachment's name in the same way as kube-controller-manager. */
-    private static String name(CSIPersistentVolumeSource volume, Pod pod) {
+    private static String name(CSIPersistentVolumeSource volume, String node) {
         try {
-            var identity = volume.getVolumeHandle() + volume.getDriver() + pod.getSpec().getNodeName();
+            var identity = volume.getVolumeHandle() + volume.getDriver() + node;
             return "csi-" + HexFormat.of().formatHex(
                     MessageDigest.getInstance("SHA-256").digest(identity.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.quorate.fixture.Manifests;
 import io.quorate.port.client.KubernetesApi;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,6 +35,28 @@ class AttachmentsTest {
     void a_volume_stays_attached_if_a_pod_that_is_not_frozen_may_use_it(String mode, String group, String node,
             String claim,
             String phase, boolean staysAttached) {
+        createVolumeAttachedToW1(mode);
+        createPod("second", group, node, claim, phase);
+
+        Attachments.detachAll(new KubernetesApi(client, "quorate-system"),
+                createPod("db-0", "db", "w1", "data", "Running"));
+
+        assertThat(client.storage().v1().volumeAttachments().list().getItems()).hasSize(staysAttached ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ReadWriteOnce, w2, true", "ReadWriteOnce, w1, false", "ReadWriteMany, w2, false"})
+    void an_attachment_to_another_node_blocks_a_volume_for_one_node(String mode, String node, boolean blocks) {
+        createVolumeAttachedToW1(mode);
+
+        var reason = Attachments.blocking(new KubernetesApi(client, "quorate-system"),
+                createPod("db-0", "db", node, "data", "Pending"), List.of("w1", "w2", "w3"));
+
+        assertThat(reason.stream()).hasSize(blocks ? 1 : 0).allSatisfy(message -> assertThat(message)
+                .contains("PersistentVolume disk is still attached to node w1", ATTACHMENT, "out-of-service"));
+    }
+
+    private void createVolumeAttachedToW1(String mode) {
         client.resource(Manifests.read("""
                 apiVersion: v1
                 kind: PersistentVolume
@@ -50,13 +73,8 @@ class AttachmentsTest {
                 apiVersion: storage.k8s.io/v1
                 kind: VolumeAttachment
                 metadata: {name: %s}
+                spec: {nodeName: w1, source: {persistentVolumeName: disk}}
                 """.formatted(ATTACHMENT), VolumeAttachment.class)).create();
-        createPod("second", group, node, claim, phase);
-
-        Attachments.detachAll(new KubernetesApi(client, "quorate-system"),
-                createPod("db-0", "db", "w1", "data", "Running"));
-
-        assertThat(client.storage().v1().volumeAttachments().list().getItems()).hasSize(staysAttached ? 1 : 0);
     }
 
     private Pod createPod(String name, String group, String node, String claim, String phase) {

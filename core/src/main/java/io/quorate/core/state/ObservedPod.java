@@ -69,6 +69,15 @@ public record ObservedPod(String resource, String name, String uid, String resou
                 stale, requests, aside, awaited);
     }
 
+    /** Returns a copy with another explanation of why the pod makes no progress. */
+    public ObservedPod withTrouble(String explanation) {
+        return new ObservedPod(resource, name, uid, resourceVersion, node, gate, otherGates, held, heldNow, epoch,
+                deletedAt, forced,
+                phase, phaseByKubelet, containers, ready, notReadyFor, unschedulable, explanation, restarts, stale,
+                requests, aside,
+                awaited);
+    }
+
     /** The same at the gate, where the group does not run it. */
     public ObservedPod setAside(String why) {
         return new ObservedPod(resource, name, uid, resourceVersion, node, gate, otherGates, held, heldNow, epoch,
