@@ -2975,6 +2975,112 @@ spec:
     message: "spec.schedulingGates: only the operator may remove the gate quorate.io/quorum; see the conditions of the pod's ResourceGroup"
 
 ---
+# Source: quorate/templates/admission-jobs.yaml
+# The operator creates Jobs in a namespace that allows privileged pods. These policies keep a compromised operator from getting
+# root on the nodes that way: a Job with access to the host must equal a PodTemplate, which the operator cannot write.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: quorate-operator-jobs
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.2.0
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    namespaceSelector:
+      matchLabels: {kubernetes.io/metadata.name: "quorate-system"}
+    resourceRules:
+    - apiGroups: [batch]
+      apiVersions: [v1]
+      operations: [CREATE]
+      resources: [jobs]
+  matchConditions:
+  - name: the-operator
+    expression: request.userInfo.username == 'system:serviceaccount:quorate-system:quorate'
+  validations:
+  - expression: object.metadata.?labels[?'app.kubernetes.io/managed-by'].orValue('') == 'quorate'
+    reason: Forbidden
+    message: "metadata.labels: the Quorate operator may create only Jobs with the label app.kubernetes.io/managed-by=quorate"
+
+---
+# Source: quorate/templates/admission-jobs.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: quorate-fencing-jobs
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.2.0
+spec:
+  failurePolicy: Fail
+  paramKind: {apiVersion: v1, kind: PodTemplate}
+  matchConstraints:
+    namespaceSelector:
+      matchLabels: {kubernetes.io/metadata.name: "quorate-system"}
+    resourceRules:
+    - apiGroups: [batch]
+      apiVersions: [v1]
+      operations: [CREATE]
+      resources: [jobs]
+  matchConditions:
+  - name: the-operator
+    expression: request.userInfo.username == 'system:serviceaccount:quorate-system:quorate'
+  variables:
+  - name: pod
+    expression: dyn(object.spec.template.spec)
+  - name: annotations
+    expression: object.spec.template.?metadata.?annotations.orValue({})
+  - name: containers
+    expression: variables.pod.?initContainers.orValue([]) + variables.pod.containers
+  - name: template
+    expression: dyn(params.template.spec)
+  - name: templateContainers
+    expression: variables.template.?initContainers.orValue([]) + variables.template.containers
+  - name: unprivileged # lists what is allowed, so that fields of later Kubernetes versions are not allowed by accident
+    expression: >-
+      !variables.pod.?hostNetwork.orValue(false) && !variables.pod.?hostPID.orValue(false) && !variables.pod.?hostIPC.orValue(false)
+      && !has(variables.pod.resourceClaims) && !has(variables.pod.runtimeClassName)
+      && variables.pod.?serviceAccountName.orValue('default') in ['default', 'quorate']
+      && variables.annotations.all(key, !key.contains('apparmor'))
+      && variables.pod.?volumes.orValue([]).all(volume, volume.all(field,
+        field in ['name', 'configMap', 'secret', 'projected', 'downwardAPI', 'emptyDir', 'image', 'persistentVolumeClaim']))
+      && variables.containers.all(c, c.?ports.orValue([]).all(port, !has(port.hostPort)))
+      && (variables.containers + [variables.pod]).filter(owner, has(owner.securityContext)).all(owner, owner.securityContext.all(field,
+        field in ['runAsUser', 'runAsGroup', 'runAsNonRoot', 'fsGroup', 'fsGroupChangePolicy', 'supplementalGroups',
+          'readOnlyRootFilesystem', 'allowPrivilegeEscalation', 'seccompProfile']
+        || field == 'privileged' && !owner.securityContext.privileged
+        || field == 'capabilities' && !has(owner.securityContext.capabilities.add)))
+  - name: samePod # the operator sets the restart policy, and keeps the Job off lost nodes
+    expression: >-
+      variables.annotations == params.template.?metadata.?annotations.orValue({})
+      && variables.template.all(field, field in variables.pod)
+      && variables.pod.all(field, field in ['restartPolicy', 'affinity', 'containers', 'initContainers']
+        || field in variables.template && variables.pod[field] == variables.template[field])
+  - name: added
+    expression: "['QUORATE_NODE', 'QUORATE_BOOT_ID', 'QUORATE_NODE_ADDRESS', 'QUORATE_PROVIDER_ID']"
+  - name: sameContainers # the operator adds four variables, whose values must be safe in a shell command
+    expression: >-
+      variables.containers.map(c, c.name) == variables.templateContainers.map(t, t.name)
+      && variables.containers.all(c, variables.templateContainers.exists(t, t.name == c.name
+        && t.all(field, field in c) && c.all(field, field == 'env' || field in t && c[field] == t[field])
+        && c.?env.orValue([]).filter(e, !(e.name in variables.added)) == t.?env.orValue([]).filter(e, !(e.name in variables.added))
+        && c.?env.orValue([]).all(e, e in t.?env.orValue([])
+          || !has(e.valueFrom) && e.?value.orValue('').matches('^[-A-Za-z0-9_.:/@=+,()]*$'))))
+  validations:
+  - expression: variables.unprivileged || variables.samePod && variables.sameContainers
+    reason: Forbidden
+    message: >-
+      spec.template: a fencing Job with access to the host or with its own service account must equal its PodTemplate; if the
+      namespace has several PodTemplates, add the name of this one to the chart value fencing.podTemplates
+
+---
 # Source: quorate/templates/admission-operator.yaml
 # RBAC cannot limit a permission to dry runs or to labeled objects, so the operator has more permissions than it needs. These
 # policies keep a compromised operator from creating pods, changing images, or writing ConfigMaps other than its records.
@@ -3483,6 +3589,44 @@ metadata:
 spec:
   policyName: quorate-gate-opening
   validationActions: [Deny]
+
+---
+# Source: quorate/templates/admission-jobs.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: quorate-operator-jobs
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.2.0
+spec:
+  policyName: quorate-operator-jobs
+  validationActions: [Deny]
+
+---
+# Source: quorate/templates/admission-jobs.yaml
+# A policy cannot require that one of several parameters matches. So a Job whose PodTemplate has no binding of its own must equal
+# every PodTemplate, which is enough if there is only one.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: quorate-fencing-jobs
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.2.0
+spec:
+  policyName: quorate-fencing-jobs
+  validationActions: [Deny]
+  paramRef: {namespace: "quorate-system", selector: {}, parameterNotFoundAction: Deny}
+  matchResources:
+    objectSelector:
+      matchLabels: {app.kubernetes.io/managed-by: quorate}
 
 ---
 # Source: quorate/templates/admission-operator.yaml

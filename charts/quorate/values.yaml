@@ -59,6 +59,9 @@ fencing:
   - csi.hetzner.cloud
   - dobs.csi.digitalocean.com
   - csi.vsphere.vmware.com
+  # The PodTemplates of fencing Jobs that have access to the host or their own service account. Needed only if the release's
+  # namespace has several PodTemplates. helm install and helm upgrade add those that already exist; helm template does not.
+  podTemplates: []
 
 # A DaemonSet runs an agent on each node. A group then runs on a node only while a majority of the group's nodes vote for it. The
 # group can fail over without a fencing device, its cgroup is frozen if its node is cut off, and after a power failure it starts
@@ -70,8 +73,12 @@ agent:
   leaving: false
   # The longest time that a node keeps running its groups after it has lost contact with the other nodes, from 3s to 30s.
   hold: 8s
-  # The UDP port on which agents vote. Firewalls must allow it between the nodes.
-  port: 7412
+  # The UDP port on which agents vote. Firewalls must allow it between the nodes. 0 means 7412, or 9412 for a new installation on
+  # OpenShift, which opens that port by default.
+  port: 0
+  # The network interface on which agents vote, for example eth1. It must have this name on every node. If empty, agents use the
+  # first address of their Node.
+  interface: ""
   # The host directory in which each agent persists its votes. Do not change it after the agents are installed.
   folder: /var/lib/quorate
   # The kubelet's --root-dir, for example /data/kubelet. If empty, the chart uses the default of Kubernetes, k0s or MicroK8s.

@@ -22,6 +22,11 @@
 {{- fail (printf "fencing.exclusiveDrivers[%d]: %q is not a valid CSI driver name; use one name per entry, as kubectl get csidrivers shows it" $i $driver) }}
 {{- end }}
 {{- end }}
+{{- range $i, $template := .Values.fencing.podTemplates }}
+{{- if not (regexMatch "^[a-z0-9]([-.a-z0-9]{0,61}[a-z0-9])?$" $template) }}
+{{- fail (printf "fencing.podTemplates[%d]: %q is not a valid PodTemplate name of up to 63 characters; use one name per entry, for example fence-ipmi" $i $template) }}
+{{- end }}
+{{- end }}
 {{- if not .Values.operator.image.repository }}
 {{- fail "operator.image.repository: must not be empty; set it to the repository of the operator's image, for example registry.example.com/quorate/operator" }}
 {{- end }}
@@ -42,6 +47,9 @@
 {{- if not (or (regexMatch "^(/[A-Za-z0-9._-]+)+$" $folder) (and (eq $field "kubeletFolder") (not $folder))) }}
 {{- fail (printf "agent.%s: %q is not a valid absolute path; use a path such as %s" $field $folder (eq $field "folder" | ternary "/var/lib/quorate" "/var/lib/kubelet")) }}
 {{- end }}
+{{- end }}
+{{- if not (regexMatch "^[^/:[:space:]]{0,15}$" (.Values.agent.interface | default "")) }}
+{{- fail (printf "agent.interface: %q is not a valid interface name; use a name that ip address shows, for example eth1" .Values.agent.interface) }}
 {{- end }}
 {{- $operator := .Values.agent.operatorURL | default "" }}
 {{- if and $operator (not (regexMatch "^https://[^/]+$" $operator)) }}

@@ -297,3 +297,27 @@ volumeMounts:
 {{- ternary "/var/snap/microk8s/common/var/lib/kubelet" "/var/lib/kubelet" (not (empty $nodes)) }}
 {{- end }}
 {{- end }}
+
+{{/* Matches new Jobs in the release's namespace. */}}
+{{- define "quorate.ownJobs" -}}
+namespaceSelector:
+  matchLabels: {kubernetes.io/metadata.name: {{ .Release.Namespace | quote }}}
+resourceRules:
+- apiGroups: [batch]
+  apiVersions: [v1]
+  operations: [CREATE]
+  resources: [jobs]
+{{- end }}
+
+{{/* The agents' UDP port. OpenShift opens 9000 to 9999 between nodes, but an existing installation keeps its port. Without access to
+the cluster, as in helm template, a first installation cannot be told from an upgrade. */}}
+{{- define "quorate.agentPort" -}}
+{{- $port := 7412 }}
+{{- if and (.Capabilities.APIVersions.Has "security.openshift.io/v1") (lookup "v1" "Namespace" "" "kube-system") }}
+{{- $installed := lookup "apps/v1" "DaemonSet" .Release.Namespace "quorate-agent" }}
+{{- if or (not $installed) (has (dict "name" "QUORATE_PORT" "value" "9412") (first $installed.spec.template.spec.containers).env) }}
+{{- $port = 9412 }}
+{{- end }}
+{{- end }}
+{{- .Values.agent.port | int | default $port }}
+{{- end }}

@@ -63,7 +63,11 @@ spec:
         - name: QUORATE_ADDRESS
           valueFrom: {fieldRef: {fieldPath: status.hostIP}}
         - name: QUORATE_PORT
-          value: {{ $agent.port | quote }}
+          value: {{ include "quorate.agentPort" . | quote }}
+        {{- with $agent.interface }}
+        - name: QUORATE_INTERFACE
+          value: {{ quote . }}
+        {{- end }}
         - name: QUORATE_OPERATOR
           value: {{ $agent.operatorURL | default (printf "https://quorate-agents.%s.svc" .Release.Namespace) }}/agents
         - name: QUORATE_KUBELET_FOLDER
@@ -166,7 +170,7 @@ spec:
   podInfoOnMount: true
   fsGroupPolicy: None
   volumeLifecycleModes: [Ephemeral]
-{{- if not (or $agent.leaving (include "quorate.webhook" .)) }}
+{{- if not (include "quorate.webhook" .) }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
@@ -187,6 +191,10 @@ spec:
       resources: [pods]
   matchConditions:
   {{- include "quorate.notBound" . | nindent 2 }}
+  {{- if $agent.leaving }}
+  - name: not-leaving # the policy stays, because an API server cannot restart the watch of CSIDrivers that it stops with it
+    expression: "false"
+  {{- end }}
   - name: agents-are-there # an agent has connected; in a cluster that runs no agents, pods must not wait for one
     expression: params.metadata.?annotations[?'quorate.io/agents'].orValue('') == 'heard'
   - name: processes-of-the-node # freezing the cgroup might not stop the processes in a sandbox or virtual machine

@@ -22,6 +22,8 @@ public final class FenceActor {
 
     /** By which the API server says that a webhook takes part in no rehearsal. */
     private static final String NO_REHEARSAL = "does not support dry run";
+    /** The chart's admission policy for fencing Jobs. */
+    private static final String JOB_POLICY = "quorate-fencing-jobs";
     private static final Answer BEGUN = new Answer(Answer.Kind.RUNNING, "");
 
     private final FencingApi api;
@@ -113,6 +115,10 @@ public final class FenceActor {
             }
             if (!lasting(e)) {
                 throw e;
+            }
+            if (e.getMessage().contains(JOB_POLICY)) {
+                // The policy's message names the remedy.
+                return refuse("Forbidden", e.getMessage());
             }
             return e.code() == HttpURLConnection.HTTP_FORBIDDEN
                     ? refuse("Forbidden", e.getMessage() + "; to allow the request, " + (method.getSpec().job() != null

@@ -44,6 +44,8 @@ final class FencingJob {
     private static final PodFailurePolicy UNDISTURBED = new PodFailurePolicyBuilder().addNewRule().withAction("Ignore")
             .addNewOnPodCondition("True", "DisruptionTarget").endRule().build();
 
+    private static final int MAX_LABEL_LENGTH = 63;
+
     private final FencingApi api;
     private final String namespace;
     private final Supplier<Set<String>> silent;
@@ -142,7 +144,8 @@ final class FencingJob {
                 .ifPresent(api::delete);
         var off = new TreeSet<>(silent.get());
         off.remove(fence.getSpec().node());
-        var job = job(fence, name(fence, method, attempt.number()), timeout, told(fence, node, off, template.get()));
+        var job = job(fence, name(fence, method, attempt.number()), wanted, timeout,
+                told(fence, node, off, template.get()));
         if (!off.isEmpty()) {
             job.getMetadata().setAnnotations(Map.of(Names.KEPT_OFF, String.join(",", off)));
         }
@@ -161,7 +164,7 @@ final class FencingJob {
         if (template.isEmpty()) {
             return FenceActor.refuse("TemplateMissing", missing(wanted));
         }
-        api.rehearse(job(trial, name(trial, method, 1), Duration.ofHours(1), told(trial, Optional.empty(),
+        api.rehearse(job(trial, name(trial, method, 1), wanted, Duration.ofHours(1), told(trial, Optional.empty(),
                 Set.of(), template.get())));
         return pinned(template.get().getSpec()).filter(n -> selected.equals(Set.of(n)))
                 .flatMap(n -> FenceActor.refuse("NowhereToRun", "PodTemplate " + namespace + "/" + wanted
@@ -178,9 +181,14 @@ final class FencingJob {
         return "PodTemplate " + namespace + "/" + template + " does not exist; create it";
     }
 
-    private Job job(NodeFence fence, String name, Duration timeout, PodTemplateSpec template) {
+    private Job job(NodeFence fence, String name, String templateName, Duration timeout, PodTemplateSpec template) {
+        // The chart's admission policy selects by this label which PodTemplate the Job must equal.
+        var templateLabel = templateName.length() <= MAX_LABEL_LENGTH
+                ? Map.of(Names.POD_TEMPLATE_LABEL, templateName)
+                : Map.<String, String>of();
         return new JobBuilder().withNewMetadata().withNamespace(namespace).withName(name)
-                .addToLabels("app.kubernetes.io/managed-by", "quorate").addNewOwnerReference()
+                .addToLabels("app.kubernetes.io/managed-by", "quorate").addToLabels(templateLabel)
+                .addNewOwnerReference()
                 .withApiVersion(fence.getApiVersion()).withKind(fence.getKind())
                 .withName(fence.getMetadata().getName()).withUid(fence.getMetadata().getUid()).endOwnerReference()
                 .endMetadata().withNewSpec().withBackoffLimit(0).withTtlSecondsAfterFinished(KEPT_SECONDS)

@@ -32,6 +32,8 @@ public final class Names {
             "node.kubernetes.io/not-ready");
     /** Annotation of a fencing Job: the silent nodes that it was kept off. */
     public static final String KEPT_OFF = "quorate.io/kept-off";
+    /** Label of a fencing Job: the PodTemplate from which it was created. Absent if that name is too long for a label. */
+    public static final String POD_TEMPLATE_LABEL = "quorate.io/pod-template";
     /** Label of a record: {@code group}, {@code node} or {@code cluster}. */
     public static final String RECORD_LABEL = "quorate.io/record";
     /**
