@@ -22,6 +22,7 @@ func main() {
 		"no-seccomp": func(a ...string) error { return withoutSeccomp(a) },
 		"write":      func(a ...string) error { return write(a[0]) },
 		"switch-off": func(a ...string) error { return switchOff(a[0]) },
+		"probe":      func(a ...string) error { return nil },
 		"pause":      func(a ...string) error { return pause() },
 	}
 	command, known := commands[words[0]]

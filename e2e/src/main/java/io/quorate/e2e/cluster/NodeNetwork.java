@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,7 +56,7 @@ public final class NodeNetwork implements AutoCloseable {
         var network = new NodeNetwork(programs, unusedBridgeName(), number);
         ip("link", "add", network.bridge, "address", "02:51:52:54:00:fe", "type", "bridge");
         ip("addr", "add", network.address() + "/24", "dev", network.bridge);
-        ip("addr", "add", network.service() + "/24", "dev", network.bridge);
+        network.clusterIps().forEach(address -> ip("addr", "add", address + "/24", "dev", network.bridge));
         ip("link", "set", network.bridge, "up");
         return network;
     }
@@ -78,9 +79,9 @@ public final class NodeNetwork implements AutoCloseable {
         return "198.18." + number + ".0/29";
     }
 
-    /** Of a Service that somebody on this machine serves. */
-    public String service() {
-        return "198.18." + number + ".2";
+    /** Returns the addresses that a new Service can get. They belong to this machine, so that a test can serve them. */
+    public List<String> clusterIps() {
+        return IntStream.rangeClosed(2, 6).mapToObj(host -> "198.18." + number + "." + host).toList();
     }
 
     /** @param node 1 to 9 */

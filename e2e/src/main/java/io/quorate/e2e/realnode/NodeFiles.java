@@ -14,8 +14,9 @@ import java.util.UUID;
  * The configuration files of a node's kubelet, containerd and CNI. They are written once and survive reboots.
  *
  * @param podCidr the address range of the node's pods
+ * @param systemd whether the node uses the systemd cgroup driver instead of cgroupfs
  */
-record NodeFiles(Path dir, NodePrograms programs, String podCidr) {
+record NodeFiles(Path dir, NodePrograms programs, String podCidr, boolean systemd) {
     static final String SOCKET = "/run/containerd/containerd.sock";
 
     Path image() { return dir.resolve("image.tar"); }
@@ -44,7 +45,9 @@ record NodeFiles(Path dir, NodePrograms programs, String podCidr) {
         Files.writeString(dir.resolve(name), template(name).replace("$DIR", dir.toString()).replace("$SOCKET", SOCKET)
                 .replace("$RUNC", programs.runc().toString()).replace("$IMAGE", RealNode.IMAGE)
                 .replace("$NODE", programs.node().toString())
-                .replace("$PLUGINS", programs.network().toString()).replace("$PODS", podCidr));
+                .replace("$PLUGINS", programs.network().toString()).replace("$PODS", podCidr)
+                .replace("$SYSTEMD", String.valueOf(systemd))
+                .replace("$CGROUP_DRIVER", systemd ? "systemd" : "cgroupfs"));
     }
 
     static String template(String name) throws IOException {

@@ -55,7 +55,7 @@ public final class RealNode implements AutoCloseable {
         this.programs = programs;
         this.number = number;
         dir = plane.dir().resolve(name());
-        files = new NodeFiles(dir, programs, network.pods(number));
+        files = new NodeFiles(dir, programs, network.pods(number), false);
         init = new NodeInit(dir.resolve("init.sock"));
     }
 

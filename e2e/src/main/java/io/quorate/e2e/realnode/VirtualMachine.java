@@ -22,6 +22,8 @@ import java.util.Map;
  * @param initrd the initial RAM disk, which the guest uses until it has mounted the host's file system
  */
 public record VirtualMachine(Path kernel, Path initrd) {
+    /** The guest's init. It runs from the host's file system. */
+    static final Path SYSTEMD = Path.of("/lib/systemd/systemd");
     private static final String QEMU = "qemu-system-x86_64";
 
     /** The length of the kernel's 10 ms tick, in microseconds. It makes the guest's clock run 1 % slow. */
@@ -33,11 +35,14 @@ public record VirtualMachine(Path kernel, Path initrd) {
     /**
      * Downloads Debian's kernel into the cache, unless it is there already.
      *
-     * @throws Unmet if QEMU is not installed or the Debian packages are unavailable
+     * @throws Unmet if QEMU or systemd is not installed or the Debian packages are unavailable
      */
     public static VirtualMachine prepare() {
         if (NodePrograms.onPath(QEMU).isEmpty()) {
             throw new Unmet("a virtual machine needs " + QEMU + ": install qemu-system-x86");
+        }
+        if (!Files.isExecutable(SYSTEMD)) {
+            throw new Unmet("a virtual machine needs " + SYSTEMD + ": install systemd");
         }
         var source = Binaries.source().resolveSibling("realnodes").resolve("machine");
         var dir = Binaries.cache().resolve("machine");

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /**
- * A node that runs in a virtual machine, with its own kernel and clock, and with cgroup v2. It is emulated, and about
+ * A node that runs in a virtual machine, with its own kernel and clock, systemd, and cgroup v2. It is emulated, and about
  * ten times slower than a {@link RealNode}.
  */
 public final class VirtualNode implements AutoCloseable {
@@ -50,34 +50,40 @@ public final class VirtualNode implements AutoCloseable {
         this.programs = programs;
         this.machine = machine;
         this.number = number;
-        files = new NodeFiles(plane.dir().resolve("n" + number), programs, network.pods(number));
+        files = new NodeFiles(plane.dir().resolve("n" + number), programs, network.pods(number), true);
     }
 
     public String name() { return "n" + number; }
 
-    /** Powers the machine on, without waiting until the node is Ready. */
+    /** Powers the machine on, without waiting until the node is Ready. Only the first boot loads the images and connects the link. */
     public void boot(Path... images) {
         var disk = files.dir().resolve("disk.img");
         var startScript = files.dir().resolve("begin.sh");
+        var link = network.link(number);
         if (files.write()) {
             createDisk(disk, Stream.concat(Stream.of(files.image()), Stream.of(images)).toList());
             writeStartScript(startScript);
+            NodeNetwork.ip("tuntap", "add", "dev", link, "mode", "tap");
+            NodeNetwork.ip("link", "set", link, "master", network.bridge(), "up");
+            NodeNetwork.ip("route", "replace", network.pods(number), "via", network.address(number));
         }
-        var link = network.link(number);
-        NodeNetwork.ip("tuntap", "add", "dev", link, "mode", "tap");
-        NodeNetwork.ip("link", "set", link, "master", network.bridge(), "up");
-        NodeNetwork.ip("route", "replace", network.pods(number), "via", network.address(number));
         process = ChildProcess.start("machine-" + name(), machine.command(plane.dir(), startScript, disk,
                 files.dir().resolve("log"), monitor(), link, "02:51:52:54:00:0" + number), Map.of(),
                 plane.log("machine-" + name()));
     }
 
+    /** Loses whatever the guest has not written to its disk. */
+    public void powerOff() { process.kill(); }
+
+    /** Waits until the node is Ready under the ID of the current boot. */
     public void awaitReady() {
+        var bootId = shell("cat /proc/sys/kernel/random/boot_id").strip();
         Awaitility.await("virtual machine " + name() + " is Ready").atMost(READY_TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
                 .ignoreExceptions().until(() -> {
                     process.mustBeAlive();
-                    return plane.client().nodes().withName(name()).get().getStatus().getConditions().stream()
+                    var status = plane.client().nodes().withName(name()).get().getStatus();
+                    return status.getNodeInfo().getBootID().equals(bootId) && status.getConditions().stream()
                             .anyMatch(c -> c.getType().equals("Ready") && c.getStatus().equals("True"));
                 });
     }
@@ -105,8 +111,23 @@ public final class VirtualNode implements AutoCloseable {
 
     /** Returns whether the guest still has a cgroup for the pod with this UID. */
     public boolean hasCgroupOf(String podUid) {
+        return shell("find /sys/fs/cgroup/kubepods.slice -maxdepth 2 -type d").contains(podUid.replace('-', '_'));
+    }
+
+    /** Runs a short shell script in the guest, once that has booted, and returns its output. It needs no network. */
+    public String shell(String script) {
+        var dir = files.dir();
         try {
-            return Files.readString(files.dir().resolve("log/pods")).contains(podUid);
+            var command = Files.move(Files.writeString(dir.resolve("command.new"), script), dir.resolve("command"));
+            Awaitility.await("virtual machine " + name() + " has run " + script).atMost(READY_TIMEOUT).until(() -> {
+                process.mustBeAlive();
+                return !Files.exists(command);
+            });
+            var output = Files.readString(dir.resolve("output"));
+            if (!Files.readString(dir.resolve("status")).strip().equals("0")) {
+                throw new IllegalStateException(script + " has failed in " + name() + ": " + output);
+            }
+            return output;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -150,7 +171,7 @@ public final class VirtualNode implements AutoCloseable {
         var routes = IntStream.rangeClosed(1, NodeNetwork.MOST).filter(other -> other != number)
                 .mapToObj(other -> network.pods(other) + "," + network.address(other)).collect(Collectors.joining(" "));
         var variables = Map.of("DIR", files.dir(), "NAME", name(), "ADDRESS", network.address(number), "GATEWAY",
-                network.address(), "ROUTES", routes, "SOCKET", NodeFiles.SOCKET, "CONTAINERD",
+                network.address(), "ROUTES", routes, "SYSTEMD", VirtualMachine.SYSTEMD, "CONTAINERD",
                 programs.containerd().getParent(), "KUBELET", programs.kubelet(), "KUBECONFIG",
                 plane.kubeconfig("system:node:" + name()));
         try {

@@ -1,6 +1,5 @@
-# How a virtual machine becomes a node: control groups of version 2, a disk of its own, containerd, kubelet.
-export PATH=$CONTAINERD:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=$DIR
-export HTTP2_READ_IDLE_TIMEOUT_SECONDS=4 HTTP2_PING_TIMEOUT_SECONDS=2
+# Prepares a virtual machine as a node with cgroup v2 and its own disk, and then starts systemd as its init.
+export PATH=$CONTAINERD:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 exec >>$DIR/log/begin.log 2>&1
 mount --make-rshared /
 set -e
@@ -25,12 +24,40 @@ ip addr add $ADDRESS/24 dev eth0
 ip link set eth0 up
 ip route add default via $GATEWAY
 for route in $ROUTES; do ip route add "${route%,*}" via "${route#*,}"; done
-containerd -c $DIR/containerd.toml >>$DIR/log/containerd.log 2>&1 &
-until ctr -a $SOCKET version >/dev/null 2>&1; do sleep 0.2; done
-$KUBELET --config=$DIR/kubelet.yaml --kubeconfig=$KUBECONFIG --hostname-override=$NAME --node-ip=$ADDRESS \
-  >>$DIR/log/kubelet.log 2>&1 &
-# What this kernel still keeps of pods, for those who can't look into it.
-while :; do
-  find /sys/fs/cgroup -name 'pod*' -type d >$DIR/log/pods.new && mv $DIR/log/pods.new $DIR/log/pods
-  sleep 1
+
+# The machine shares the host's files, so it must start none of the host's units.
+mkdir /run/units
+printf '[Unit]\nDefaultDependencies=no\nWants=containerd.service kubelet.service commands.service\n' >/run/units/node.target
+unit() {
+  cat >/run/units/$1.service <<END
+[Unit]
+DefaultDependencies=no
+StartLimitIntervalSec=0
+[Service]
+Environment=PATH=$PATH HOME=$DIR HTTP2_READ_IDLE_TIMEOUT_SECONDS=4 HTTP2_PING_TIMEOUT_SECONDS=2
+ExecStart=$2
+Restart=always
+RestartSec=1
+Delegate=yes
+KillMode=process
+StandardOutput=append:$DIR/log/$1.log
+END
+}
+# Runs the commands of the test, which arrive as a file so that they need no network.
+cat >/run/commands.sh <<END
+while sleep 0.5; do
+  if [ -e $DIR/command ]; then
+    sh -e $DIR/command >$DIR/output 2>&1
+    echo \$? >$DIR/status
+    rm $DIR/command
+  fi
 done
+END
+unit containerd "$CONTAINERD/containerd -c $DIR/containerd.toml"
+unit kubelet "$KUBELET --config=$DIR/kubelet.yaml --kubeconfig=$KUBECONFIG --hostname-override=$NAME --node-ip=$ADDRESS"
+unit commands "/bin/sh /run/commands.sh"
+# systemd would otherwise take the machine for the container in which the host may run.
+rm -f /.dockerenv
+export SYSTEMD_UNIT_PATH=/run/systemd/system.control:/run/systemd/transient:/run/units SYSTEMD_GENERATOR_PATH=/run/none
+export SYSTEMD_ENVIRONMENT_GENERATOR_PATH=/run/none
+exec $SYSTEMD --system --unit=node.target --log-target=console

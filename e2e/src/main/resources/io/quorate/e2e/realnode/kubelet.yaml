@@ -15,7 +15,7 @@ healthzPort: 0
 # The machine is shared with others.
 failSwapOn: false
 failCgroupV1: false
-cgroupDriver: cgroupfs
+cgroupDriver: $CGROUP_DRIVER
 protectKernelDefaults: true
 makeIPTablesUtilChains: false
 oomScoreAdj: 0

@@ -48,7 +48,8 @@ class AgentUpgradeTest {
                 "The image has not been built: run mvn -DskipTests -pl dist -am package");
         var oldChart = ReleasedOperator.chart(ReleasedOperator.WITH_AGENTS, dir);
         var oldFiles = ReleasedOperator.imageFiles(ReleasedOperator.WITH_AGENTS);
-        try (var cluster = RealCluster.plain(dir.resolve("plane")); var _ = AgentsService.open(cluster)) {
+        try (var cluster = RealCluster.plain(dir.resolve("plane")); var service = new AgentsService(cluster)) {
+            service.publishName();
             plane = cluster.plane();
             cluster.load(programs -> OperatorImage.build(programs, dir.resolve("old"), oldFiles, OLD));
             cluster.load(programs -> OperatorImage.build(programs, dir.resolve("new")));

@@ -12,6 +12,8 @@ import io.quorate.e2e.process.CommandFailed;
 import io.quorate.e2e.realnode.Writes;
 import io.quorate.sampling.Area;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -92,6 +94,28 @@ class NodeAgentTest {
             story.node(1).linkUp();
             story.until("the old pod's cgroup is removed", () -> !story.node(1).keeps(before.uid()));
         }
+    }
+
+    /** The documented worst case: nothing freezes the pod, so two instances run for as long as both processes are down. */
+    @Test
+    void without_agent_and_guard_the_old_instance_runs_until_one_of_them_returns() {
+        var before = story.begins();
+        story.awaitVotes();
+        story.pardons(before);
+
+        story.node(1).signal("STOP", "io.quorate.agent");
+        story.node(1).linkDown();
+        try {
+            story.until("both instances write", () -> story.writes().turns().size() > 3);
+            story.node(1).signal("CONT", "io.quorate.agent.Guard");
+            var returned = Instant.now();
+
+            story.until("the old instance is silent", () -> story.writes().lastOf(before).age().toSeconds() >= 3);
+            assertThat(story.writes().lastOf(before).since(returned)).isLessThan(Duration.ofSeconds(1));
+        } finally {
+            story.node(1).signal("CONT", "io.quorate.agent");
+        }
+        story.awaitActiveByVotes(2);
     }
 
     /** A shutdown stops both the agent and the pods that it supervises. */

@@ -1,6 +1,7 @@
 package io.quorate.e2e.realnodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.e2e.cluster.ControlPlane;
@@ -8,10 +9,12 @@ import io.quorate.e2e.demo.ThreeRealNodes;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.realnode.AgentsService;
+import io.quorate.e2e.fixture.realnode.CsiFlood;
 import io.quorate.e2e.fixture.realnode.Flood;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.RealCluster;
 import io.quorate.e2e.fixture.realnode.Story;
+import io.quorate.e2e.process.CommandFailed;
 import io.quorate.e2e.realnode.OperatorImage;
 import io.quorate.sampling.Area;
 import java.net.InetSocketAddress;
@@ -21,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,11 +36,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Sampled(affectedBy = Area.IMAGE)
 class OperatorPodTest {
 
+    @BeforeAll
+    static void requireImage() {
+        assumeTrue(Files.exists(OperatorImage.FILES),
+                "The image has not been built: run mvn -DskipTests -pl dist -am package");
+    }
+
     @Test
     void the_operator_runs_as_two_restricted_pods_and_fails_a_group_over(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
-        assumeTrue(Files.exists(OperatorImage.FILES),
-                "The image has not been built: run mvn -DskipTests -pl dist -am package");
+
         try (var cluster = RealCluster.plain(dir.resolve("plane"))) {
             cluster.load(programs -> OperatorImage.build(programs, dir));
             var plane = cluster.plane();
@@ -72,12 +81,11 @@ class OperatorPodTest {
     void a_group_fails_over_from_a_dead_node_in_time_without_fencing(String hold, boolean leaderIsLost,
             int limitSeconds,
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
-        assumeTrue(Files.exists(OperatorImage.FILES),
-                "The image has not been built: run mvn -DskipTests -pl dist -am package");
-        try (var cluster = RealCluster.plain(dir.resolve("plane")); var _ = AgentsService.open(cluster)) {
+
+        try (var cluster = RealCluster.plain(dir.resolve("plane")); var _ = new AgentsService(cluster)) {
             cluster.load(programs -> OperatorImage.build(programs, dir));
             var plane = cluster.plane();
-            installWithAgents(plane, hold);
+            installWithAgents(plane, "agent.hold=" + hold);
 
             var nodes = nodesWithLeaderFirst(plane);
             if (!leaderIsLost) {
@@ -103,43 +111,68 @@ class OperatorPodTest {
     }
 
     @Test
-    void a_group_fails_over_while_the_leader_is_flooded(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir)
-            throws Exception {
-        assumeTrue(Files.exists(OperatorImage.FILES),
-                "The image has not been built: run mvn -DskipTests -pl dist -am package");
-        try (var cluster = RealCluster.plain(dir.resolve("plane")); var _ = AgentsService.open(cluster)) {
+    void helm_test_reports_an_agent_that_cannot_be_reached(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
+        try (var cluster = RealCluster.plain(dir.resolve("plane")); var _ = new AgentsService(cluster)) {
             cluster.load(programs -> OperatorImage.build(programs, dir));
             var plane = cluster.plane();
-            installWithAgents(plane, "8s");
+            installWithAgents(plane, "operator.replicas=1,operator.nodeSelector.kubernetes\\.io/hostname=n1");
+            assertThat(plane.helm("test", "quorate", "--namespace", Cluster.INSTALLED))
+                    .contains("quorate-check-agents");
+
+            cluster.node(3).muteFor(1);
+
+            assertThatThrownBy(() -> plane.helm("test", "quorate", "--namespace", Cluster.INSTALLED))
+                    .isInstanceOf(CommandFailed.class);
+            assertThat(cluster.node(1).said("check")).contains("1 of 3 agents do not answer on their UDP port: n3 (",
+                    "port 7412");
+        }
+    }
+
+    /** The next pod needs the webhook, the operator needs the agents' reports, and the next node needs its CSI socket. */
+    @Test
+    void a_group_fails_over_while_the_leader_and_the_next_agent_are_flooded(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir)
+            throws Exception {
+        try (var cluster = RealCluster.plain(dir.resolve("plane")); var _ = new AgentsService(cluster)) {
+            cluster.load(programs -> OperatorImage.build(programs, dir));
+            var plane = cluster.plane();
+            installWithAgents(plane, "admission.gate=Webhook");
             var nodes = nodesWithLeaderFirst(plane).reversed();
-            var leader = plane.client().pods().inNamespace(Cluster.INSTALLED).withName(leader(plane));
+            var pods = plane.client().pods().inNamespace(Cluster.INSTALLED);
+            var leaderIp = pods.withName(leader(plane)).get().getStatus().getPodIP();
             var ca = plane.client().configMaps().inNamespace(Cluster.INSTALLED).withName("quorate-agents").get()
                     .getData().get("ca.crt");
 
             try (var story = new Story(cluster, "shop", nodes)) {
                 var before = story.begins();
                 story.awaitVotes();
-                try (var flood = new Flood(new InetSocketAddress(leader.get().getStatus().getPodIP(), 8443), ca)) {
-                    story.until("the flood is under way", () -> flood.requests() >= 400);
+                try (var csi = new CsiFlood(cluster, nodes.get(1));
+                        var sync = new Flood(new InetSocketAddress(leaderIp, 8443), "/agents", ca);
+                        var webhook = new Flood(new InetSocketAddress(leaderIp, 10250), "/gate", ca)) {
+                    story.until("the floods are under way", () -> Math.min(sync.requests(), webhook.requests()) >= 400);
                     story.node(Integer.parseInt(before.node().substring(1))).powerOff();
-
                     story.awaitAnother(before);
-                    System.out.printf("Failover during a flood of %d requests: %d ms%n", flood.requests(),
-                            story.writes().lastOf(before).until(story.writes().firstOf(story.writes().last()))
-                                    .toMillis());
+                    System.out.printf("Failover during floods of %d, %d and %d requests: %d ms%n", sync.requests(),
+                            webhook.requests(),
+                            csi.calls(), story.writes().lastOf(before)
+                                    .until(story.writes().firstOf(story.writes().last())).toMillis());
+                    assertThat(csi.calls()).isGreaterThan(300);
                 }
+
                 assertThat(story.evidence()).isEqualTo("SelfFenced");
-                assertThat(leader.get().getStatus().getContainerStatuses().getFirst().getRestartCount()).isZero();
+                assertThat(pods.list().getItems()).flatExtracting(pod -> pod.getStatus().getContainerStatuses())
+                        .allSatisfy(
+                                container -> assertThat(container.getRestartCount()).as(container.getName()).isZero());
             }
         }
     }
 
-    private static void installWithAgents(ControlPlane plane, String hold) {
+    private static void installWithAgents(ControlPlane plane, String values) {
         plane.kubectl("create", "namespace", Cluster.INSTALLED);
         plane.kubectl("label", "namespace", Cluster.INSTALLED, "pod-security.kubernetes.io/enforce=privileged");
         plane.helm("install", "quorate", "../charts/quorate", "--namespace", Cluster.INSTALLED, "--wait", "--set",
                 "operator.image.repository=" + OperatorImage.REPOSITORY, "--set-string",
-                "operator.image.tag=" + OperatorImage.TAG, "--set", "agent.hold=" + hold);
+                "operator.image.tag=" + OperatorImage.TAG, "--set", values);
     }
 
     /** Returns the name of the leading operator's pod. */

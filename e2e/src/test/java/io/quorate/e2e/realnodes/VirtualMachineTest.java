@@ -12,6 +12,7 @@ import io.quorate.e2e.realnode.VirtualMachine;
 import io.quorate.e2e.realnode.VirtualNode;
 import io.quorate.sampling.Area;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,11 +21,22 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Tests the agent on a virtual machine with cgroup v2, whose clock is an hour ahead and runs 1 % slow. */
+/** Tests the agent on a virtual machine with systemd, its cgroup driver and cgroup v2. The clock is an hour ahead and runs 1 % slow. */
 @Isolated
 @OnRealNodes
 @Sampled(affectedBy = {Area.FREEZER, Area.VIRTUAL_MACHINE})
 class VirtualMachineTest {
+
+    /** systemd 252.4 to 255 thaws a pod's slice when it stops one of the containers. Prints the freezer state of the writer. */
+    private static final String STOP_SIDECAR = """
+            cd /sys/fs/cgroup/kubepods.slice/*/*%s.slice
+            scope() { dirname "$(grep -lx "$(pgrep -nf "$1")" */cgroup.procs)"; }
+            writer=$(scope '^/node write')
+            systemctl stop --no-block "$(scope '^/node pause')"
+            cat "$writer/cgroup.freeze"
+            """;
+    /** The limit in docs/agents.md for a machine whose hardware clock keeps running during a pause. */
+    private static final Duration MAX_OVERLAP = Duration.ofMillis(300);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     static Path dir;
@@ -62,7 +74,7 @@ class VirtualMachineTest {
     private static Story story(String name) {
         machine.awaitReady();
         nodes.cluster.awaitAgents(4);
-        return new Story(nodes.cluster, name, List.of(machine.name(), "n2", "n3"));
+        return new Story(nodes.cluster, name, List.of(machine.name(), "n2", "n3")).withSidecar();
     }
 
     @Test
@@ -88,18 +100,70 @@ class VirtualMachineTest {
             machine.linkDown();
 
             story.awaitActiveByVotes(2);
+            assertThat(machine.shell(STOP_SIDECAR.formatted(before.uid().replace('-', '_'))))
+                    .as("the writer's own cgroup is frozen")
+                    .isEqualTo("1\n");
+            story.goesOn();
             assertThat(story.writes().turns()).containsExactly(before.uid(), story.writes().last().uid());
             machine.linkUp();
             story.until("the old pod's cgroup is removed", () -> !machine.hasCgroupOf(before.uid()));
         }
     }
 
-    /**
-     * The machine's clock stops during the pause, so two instances write until the agent learns of the failover or the
-     * permit expires. {@link Story#close} asserts the documented limit on that time.
-     */
     @Test
-    void a_resumed_machine_stops_the_old_instance_within_the_hold_time() {
+    void a_group_fails_over_from_a_machine_that_is_powered_off() {
+        try (var story = story("off")) {
+            story.begins();
+            story.awaitVotes();
+
+            machine.linkDown();
+            machine.powerOff();
+            story.awaitActiveByVotes(2);
+
+            machine.boot();
+            machine.linkUp();
+            machine.awaitReady();
+        }
+    }
+
+    /** The kubelet restarts the two processes, which must find the pod's cgroup by themselves. */
+    @Test
+    void a_machine_freezes_the_cgroup_after_its_agent_and_guard_were_killed() {
+        try (var story = story("killed")) {
+            var before = story.beginsByVotes();
+
+            machine.linkDown();
+            machine.shell("pkill -KILL -f io.quorate.agent");
+            story.awaitSilence();
+            machine.linkUp();
+
+            story.goesOn();
+            assertThat(story.writes().last().uid()).isEqualTo(before.uid());
+        }
+    }
+
+    @Test
+    void a_machine_that_reboots_while_isolated_does_not_start_the_old_instance() {
+        try (var story = story("rebooted")) {
+            var before = story.begins();
+            story.awaitVotes();
+
+            machine.linkDown();
+            machine.powerOff();
+            machine.boot();
+            story.awaitActiveByVotes(2);
+            story.until("the kubelet runs", () -> machine.shell("systemctl is-active kubelet").equals("active\n"));
+            machine.linkUp();
+            machine.awaitReady();
+            nodes.cluster.awaitAgents(4);
+
+            assertThat(story.writes().turns()).containsExactly(before.uid(), story.writes().last().uid());
+        }
+    }
+
+    /** The machine's uptime stops during the pause, so only its hardware clock shows that the permit has expired. */
+    @Test
+    void a_resumed_machine_stops_the_old_instance_at_once() {
         try (var story = story("paused")) {
             var before = story.begins();
             story.awaitVotes();
@@ -107,11 +171,17 @@ class VirtualMachineTest {
             machine.pause();
             story.pardons(before);
             story.awaitActiveByVotes(2);
+            // Without a network, the agent cannot learn of the failover from the operator.
+            machine.linkDown();
             machine.resume();
+            story.until("the old pod is frozen", () -> machine.shell("cat /sys/fs/cgroup/kubepods.slice/*/*"
+                    + before.uid().replace('-', '_') + ".slice/cgroup.events").contains("frozen 1"));
+            machine.linkUp();
 
             story.until("the old pod's cgroup is removed", () -> !machine.hasCgroupOf(before.uid()));
             System.out.printf("The resumed instance wrote beside its successor for %d ms.%n",
                     story.writes().overlapOf(before.uid()).toMillis());
+            assertThat(story.writes().overlapOf(before.uid())).isLessThan(MAX_OVERLAP);
         }
     }
 }
