@@ -30,6 +30,7 @@ record Arguments(Path dir, Ports ports, Credentials credentials, ControlPlane.Op
                 // Endpoints may not be loopback addresses, so none are kept for the API server itself.
                 "--endpoint-reconciler-type=none", "--cert-dir=" + dir, "--service-cluster-ip-range=10.96.0.0/16",
                 "--token-auth-file=" + credentials.tokens(), "--authorization-mode=Node,RBAC",
+                "--allow-privileged=true",
                 "--enable-admission-plugins=NodeRestriction", "--service-account-issuer=https://kubernetes.default.svc",
                 "--service-account-key-file=" + credentials.publicKey(),
                 "--service-account-signing-key-file=" + credentials.privateKey(),

@@ -116,7 +116,7 @@ public final class ControlPlane implements AutoCloseable {
         public Options forRealNodes(NodeNetwork network, List<String> nodes) {
             // Else the runtime puts every pod under seccomp, which a runc built without libseccomp cannot.
             // Nobody serves Services: to a webhook's pods the API server goes itself.
-            return withAddress(network.address()).withKubelets(nodes).withApiServerArgs("--allow-privileged=true",
+            return withAddress(network.address()).withKubelets(nodes).withApiServerArgs(
                     "--enable-aggregator-routing=true",
                     "--service-cluster-ip-range=" + network.services());
         }

@@ -30,7 +30,7 @@ class FencingJobPolicyTest {
     private static final String PLAIN = "{restartPolicy: Never, containers: [{name: fence, image: fence}]}";
     private static final String PRIVILEGED = """
             {restartPolicy: Never, hostNetwork: true, volumes: [{name: dev, hostPath: {path: /dev}}], containers: [{name: fence,
-              image: fence, args: [power-off], securityContext: {capabilities: {add: [SYS_BOOT]}}, env: [{name: MODE, value: hard}]}]}""";
+              image: fence, args: [power-off], securityContext: {privileged: true}, env: [{name: MODE, value: hard}]}]}""";
 
     private ControlPlane plane;
 

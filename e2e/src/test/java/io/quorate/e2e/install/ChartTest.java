@@ -129,12 +129,16 @@ class ChartTest {
         var openShift = "--api-versions=security.openshift.io/v1";
         var variable = "QUORATE_PORT\n          value: ";
 
-        var unused = "--namespace=default";
+        var elsewhere = "--namespace=default";
+        var server = "--dry-run=server";
 
-        assertThat(HelmChart.template(plane, unused, openShift, "--dry-run=server")).contains(variable + "\"9412\"");
-        assertThat(HelmChart.template(plane, unused, openShift)).contains(variable + "\"7412\"");
-        assertThat(HelmChart.template(plane, unused, "--dry-run=server")).contains(variable + "\"7412\"");
-        assertThat(HelmChart.template(plane, openShift, "--dry-run=server", "--set",
+        assertThat(HelmChart.template(plane, openShift, server, elsewhere, "--take-ownership")).as("a new installation")
+                .contains(variable + "\"9412\"");
+        assertThat(HelmChart.template(plane, openShift, server)).as("an upgrade").contains(variable + "\"7412\"");
+        assertThat(HelmChart.template(plane, openShift, elsewhere)).as("no access").contains(variable + "\"7412\"");
+        assertThat(HelmChart.template(plane, server, elsewhere, "--take-ownership")).as("another platform")
+                .contains(variable + "\"7412\"");
+        assertThat(HelmChart.template(plane, openShift, server, "--set",
                 "agent.port=7000,agent.interface=eth1"))
                 .contains(variable + "\"7000\"", "QUORATE_INTERFACE");
     }
