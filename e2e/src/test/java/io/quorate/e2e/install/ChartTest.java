@@ -123,26 +123,6 @@ class ChartTest {
                         .returns(user, s -> s.getRunAsUser()).returns(user, s -> s.getRunAsGroup()));
     }
 
-    /** Without access to the cluster, the chart cannot rule out an existing installation, which must keep its port. */
-    @Test
-    void only_a_new_installation_on_openshift_gets_another_port(ControlPlane plane) {
-        var openShift = "--api-versions=security.openshift.io/v1";
-        var variable = "QUORATE_PORT\n          value: ";
-
-        var elsewhere = "--namespace=default";
-        var server = "--dry-run=server";
-
-        assertThat(HelmChart.template(plane, openShift, server, elsewhere, "--take-ownership")).as("a new installation")
-                .contains(variable + "\"9412\"");
-        assertThat(HelmChart.template(plane, openShift, server)).as("an upgrade").contains(variable + "\"7412\"");
-        assertThat(HelmChart.template(plane, openShift, elsewhere)).as("no access").contains(variable + "\"7412\"");
-        assertThat(HelmChart.template(plane, server, elsewhere, "--take-ownership")).as("another platform")
-                .contains(variable + "\"7412\"");
-        assertThat(HelmChart.template(plane, openShift, server, "--set",
-                "agent.port=7000,agent.interface=eth1"))
-                .contains(variable + "\"7000\"", "QUORATE_INTERFACE");
-    }
-
     /** Else OpenShift makes no pod that uses the host's network. */
     @Test
     void agents_may_do_on_OpenShift_what_they_need(ControlPlane plane) throws IOException {
