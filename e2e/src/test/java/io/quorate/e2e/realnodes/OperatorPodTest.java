@@ -28,10 +28,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Installs the operator as users do: with Helm and the chart's defaults, on nodes that run real containers. */
+/**
+ * Installs the operator as users do: with Helm and the chart's defaults, on nodes that run real containers. The tests run alone, because
+ * other clusters would distort their times, and their floods would starve the other clusters' agents.
+ */
+@Isolated
 @OnRealNodes
 @Sampled(affectedBy = Area.IMAGE)
 class OperatorPodTest {
