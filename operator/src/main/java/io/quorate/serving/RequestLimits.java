@@ -7,10 +7,13 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Limits the time and the memory that unauthenticated clients can take from one of the JDK's HTTP servers. The limits begin with a
@@ -22,9 +25,13 @@ public final class RequestLimits {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final ScopedValue<RequestBudget.Request> CURRENT = ScopedValue.newInstance();
 
+    /** Refunds the handshake with which the current request began, if it had one. */
+    private static final ScopedValue<AtomicReference<Runnable>> REFUND = ScopedValue.newInstance();
+
     private final HttpServer server;
     private final Duration timeout;
     private final RequestBudget budget = new RequestBudget();
+    private final HandshakeQuota handshakes = new HandshakeQuota(() -> Duration.ofNanos(System.nanoTime()));
 
     /** Makes the server, which must not have started, run each request on a virtual thread within the limits. */
     public RequestLimits(HttpServer server) {
@@ -50,7 +57,12 @@ public final class RequestLimits {
     /** Adds a handler. The bytes that it reads from a request body count towards the limits. */
     public void serve(String path, HttpHandler handler) {
         server.createContext(path, handler).getFilters()
-                .add(Filter.beforeHandler("request limits", RequestLimits::meter));
+                .addAll(List.of(Filter.beforeHandler("request limits", RequestLimits::meter),
+                        Filter.afterHandler("handshake quota", exchange -> {
+                            if (exchange.getResponseCode() == HttpURLConnection.HTTP_OK) {
+                                refundHandshake();
+                            }
+                        })));
     }
 
     /**
@@ -62,10 +74,31 @@ public final class RequestLimits {
         if (CURRENT.isBound() && !CURRENT.get().release()) {
             throw new IOException("The request has exceeded the limits for unauthenticated clients");
         }
+        refundHandshake();
+    }
+
+    private static void refundHandshake() {
+        if (REFUND.isBound()) {
+            REFUND.get().getAndSet(() -> {}).run();
+        }
+    }
+
+    /**
+     * Attributes the current thread's request to a client that begins a TLS handshake.
+     *
+     * @throws IllegalStateException if the client has used up its quota. The server then closes the connection
+     */
+    void beginHandshake(InetSocketAddress client) {
+        var source = client.getAddress().getHostAddress();
+        if (!handshakes.tryAcquire(source)) {
+            throw new IllegalStateException("Too many connections from " + source + " have failed");
+        }
+        REFUND.get().set(() -> handshakes.refund(source));
+        setSource(client);
     }
 
     /** Attributes the current thread's request to a client. */
-    static void setSource(InetSocketAddress client) {
+    private static void setSource(InetSocketAddress client) {
         CURRENT.get().setSource(client.getAddress().getHostAddress());
     }
 
@@ -74,7 +107,7 @@ public final class RequestLimits {
         var ended = new CompletableFuture<Boolean>();
         var _ = ended.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS).thenRun(request::abort);
         try {
-            ScopedValue.where(CURRENT, request).run(exchange);
+            ScopedValue.where(CURRENT, request).where(REFUND, new AtomicReference<Runnable>(() -> {})).run(exchange);
         } finally {
             request.release();
             ended.complete(true);

@@ -48,15 +48,16 @@ public final class TlsServer implements AutoCloseable {
             throw new IllegalArgumentException("Cannot listen on port " + endpoint.port() + " (" + e.getMessage()
                     + "). Set " + endpoint.setting() + " to a free port", e);
         }
+        var limits = new RequestLimits(server);
         server.setHttpsConfigurator(new HttpsConfigurator(identity.context()) {
             @Override
             public void configure(HttpsParameters connection) {
                 // The server reveals the client's address nowhere else before the handshake.
-                RequestLimits.setSource(connection.getClientAddress());
+                limits.beginHandshake(connection.getClientAddress());
                 super.configure(connection);
             }
         });
-        new RequestLimits(server).serve(endpoint.path(), endpoint.handler());
+        limits.serve(endpoint.path(), endpoint.handler());
         server.start();
         scheduler.execute(this::reconcile);
     }

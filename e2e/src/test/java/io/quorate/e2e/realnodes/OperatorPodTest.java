@@ -152,8 +152,8 @@ class OperatorPodTest {
                 var before = story.begins();
                 story.awaitVotes();
                 try (var csi = new CsiFlood(cluster, nodes.get(1));
-                        var sync = new Flood(new InetSocketAddress(leaderIp, 8443), "/agents", ca);
-                        var webhook = new Flood(new InetSocketAddress(leaderIp, 10250), "/gate", ca)) {
+                        var sync = new Flood(cluster, new InetSocketAddress(leaderIp, 8443), "/agents", ca);
+                        var webhook = new Flood(cluster, new InetSocketAddress(leaderIp, 10250), "/gate", ca)) {
                     story.until("the floods are under way", () -> Math.min(sync.requests(), webhook.requests()) >= 400);
                     story.node(Integer.parseInt(before.node().substring(1))).powerOff();
                     story.awaitAnother(before);
