@@ -110,6 +110,10 @@ Seal(v) ==
     /\ sealed' = sealed \cup {v}
     /\ UNCHANGED <<told, over, lock, way, vote, starts>>
 
+(* [Assignment.restrict]: a voter that is asked to seal an epoch stops renewing its vote for it. The request is not
+   persisted with the vote, may reach any voter, and may be taken back, so Next needs no action for it: it only omits
+   Grant steps. SpecRevoked below shows what it achieves. *)
+
 (* [Voter.restore]: an agent restarts. It does not know when it last granted its vote, so it stays locked for a full
    Lock. *)
 Start(v) ==
@@ -161,12 +165,28 @@ Next ==
 Spec == Init /\ [][Next]_vars
 Symmetry == Permutations(Nodes)
 
+(* Revoking the votes of a holder that still reaches its voters. The holder of epoch 1 has a fresh vote from everyone and
+   keeps asking. Time passes, and a free voter seals. *)
+SpecRevoked ==
+    /\ \E h \in Nodes :
+        /\ told = [Nothing EXCEPT ![h] = 1]
+        /\ word = [v \in Nodes |-> [epoch |-> 1, who |-> h]]
+        /\ vote = [n \in Nodes |-> [v \in Nodes |-> IF n = h THEN Hold ELSE 0]]
+    /\ lock = [v \in Nodes |-> Lock] /\ way = [n \in Nodes |-> Nothing] /\ over = {} /\ sealed = {} /\ starts = 0
+    /\ [][\/ Tick
+          \/ \E v \in Nodes : Start(v) \/ Seal(v)
+          \/ \E n, v \in Nodes : Hear(n, v) \/ Grant(v, n) /\ (On("a voter that is to seal does not renew") => v = n)]_vars
+    /\ WF_vars(Tick) /\ \A v \in Nodes : WF_vars(Seal(v))
+
 -----------------------------------------------------------------------------
 AtMostOne == \A m, n \in Nodes : Runs(m) /\ Runs(n) => m = n
 
 (* Once enough voters have sealed epoch 1, no node runs the group under it. *)
 Sealed == Cardinality(sealed) >= Seals(Nodes)
 SealedMeansStopped == \A n \in Nodes : Sealed /\ Runs(n) => told[n] > 1
+
+(* The other voters complete the seal, even if the holder never learns of the request and keeps voting for itself. *)
+EventuallySealed == <>Sealed
 
 (* TLC must find a violation of this property, which shows that another node can take over after a seal. *)
 NeverFollowed == ~(Sealed /\ \E m, n \in Nodes : told[m] = 1 /\ Runs(n) /\ word[m].who = Nobody)

@@ -18,7 +18,8 @@ final class Tlc {
     private static final Duration LIMIT = Duration.ofHours(3);
 
     private static final Pattern STATES = Pattern.compile("([\\d,]+) distinct states found");
-    private static final Pattern VIOLATED = Pattern.compile("Error: Invariant (\\w+) is violated");
+    private static final Pattern VIOLATED = Pattern
+            .compile("Error: (?:Invariant (?=\\w+ is violated)|(?=Temporal propert.* violated))(\\w+)");
 
     /** TLC's classes as one run leaves them for the next. */
     private static final Path ARCHIVE = Path.of("target/tlc.jsa").toAbsolutePath();

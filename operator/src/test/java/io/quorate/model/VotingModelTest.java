@@ -25,7 +25,7 @@ class VotingModelTest {
     private static final boolean FULL = Boolean.getBoolean("quorate.full");
 
     /** The configurations in which the invariants must hold. */
-    static final List<String> HOLDS = List.of("three nodes", "four nodes", "another list of voters");
+    static final List<String> HOLDS = List.of("three nodes", "four nodes", "another list of voters", "revoked votes");
 
     /**
      * The models in which TLC must find a violation, by name. The first two show that a failover and a change of voters
@@ -41,6 +41,8 @@ class VotingModelTest {
             mutant("the same again only for the same node"),
             Map.entry("a grant counts from the request", voting().with("Hold", "2").with("Lock", "2")
                     .without(List.of("a grant counts from the request"))),
+            Map.entry("a voter that is to seal does not renew",
+                    revoked().without(List.of("a voter that is to seal does not renew"))),
             Map.entry("the holder confirms an offer", offer().without(List.of("the holder confirms an offer")))));
     static final List<String> VIOLATED = List.copyOf(EXPECTED_VIOLATIONS.keySet());
 
@@ -58,6 +60,13 @@ class VotingModelTest {
         return new Model("Voting", "SPECIFICATION Spec\nSYMMETRY Symmetry", Map.of("Nodes", "{n1, n2, n3}", "Nobody",
                 "Nobody", "Hold", "1", "Lock", "1", "MaxEpoch", "2", "MaxStarts", "1", "Broken", "{}"),
                 List.of("AtMostOne", "SealedMeansStopped"));
+    }
+
+    /** The voters must seal although the holder keeps asking them. TLC cannot use symmetry for such a liveness property. */
+    private static Model revoked() {
+        return new Model("Voting", "SPECIFICATION SpecRevoked\nPROPERTY EventuallySealed",
+                voting().with("Hold", "2").with("Lock", "2").constants(),
+                voting().invariants());
     }
 
     /** The voters of a running group change: one of three is replaced. */
@@ -82,6 +91,7 @@ class VotingModelTest {
         var model = switch (name) {
             case "three nodes" -> FULL ? voting().with("Hold", "2").with("Lock", "2") : voting();
             case "four nodes" -> voting().with("Nodes", "{n1, n2, n3, n4}").with("MaxEpoch", "1");
+            case "revoked votes" -> revoked();
             default -> offer();
         };
         var outcome = run(name, model, false);
