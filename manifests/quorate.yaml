@@ -1088,6 +1088,17 @@ spec:
                         10s to 24h, such as 20s or 1m30s'
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('10s') && duration(self) <= duration('24h')
+                  onKubeletFailure:
+                    description: 'What a group with agents does when its node has
+                      missed its heartbeats, or has been not Ready, for the grace
+                      period but still has its votes. RevokeVotes (the default): the
+                      other owners stop voting for the node, its agent freezes the
+                      pod''s cgroup, and the group fails over. WaitForFence: the instance
+                      keeps running until a fence or a person has stopped the node.'
+                    enum:
+                    - RevokeVotes
+                    - WaitForFence
+                    type: string
                   policy:
                     default: NextInOrder
                     description: 'NextInOrder: the group moves to the first eligible
@@ -1239,7 +1250,7 @@ spec:
                     type: string
                   rule:
                     default: Majority
-                    description: 'Majority: more than half of spec.nodes must be online.
+                    description: 'Majority: more than half of the owners must be online.
                       AtLeastOne: one online owner is enough. MinimumOnline: at least
                       minimumOnline owners must be online. SufficientResources: expression
                       must be true.'
@@ -1249,6 +1260,26 @@ spec:
                     - MinimumOnline
                     - SufficientResources
                     type: string
+                  voters:
+                    description: Further owners that count toward quorum but never
+                      run the group, such as a tie-breaker for two nodes. Requires
+                      the rule Majority and the witness None. A node must not also
+                      be in spec.nodes.
+                    items:
+                      maxLength: 240
+                      type: string
+                      x-kubernetes-validations:
+                      - message: must be a node name as kubectl get nodes shows it,
+                          such as worker-1, and contain only lowercase letters, digits,
+                          '-' and '.'
+                        rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                    maxItems: 30
+                    type: array
+                    x-kubernetes-list-type: atomic
+                    x-kubernetes-validations:
+                    - message: 'spec.quorum.voters: each node may be listed only once;
+                        remove the duplicate'
+                      rule: self.all(n, self.exists_one(m, m == n))
                   witness:
                     default: None
                     description: 'None: only owners count toward quorum. ControlPlane:
@@ -1260,6 +1291,11 @@ spec:
                     type: string
                 type: object
                 x-kubernetes-validations:
+                - message: 'spec.quorum.voters: requires the rule Majority and the
+                    witness None; remove the voters or these settings'
+                  rule: '!has(self.voters) || size(self.voters) == 0 || (!has(self.rule)
+                    || self.rule == ''Majority'') && (!has(self.witness) || self.witness
+                    == ''None'')'
                 - message: 'spec.quorum.expression: is required with rule SufficientResources,
                     and not allowed with any other rule'
                   rule: (has(self.rule) && self.rule == 'SufficientResources') ==
@@ -1437,6 +1473,14 @@ spec:
             - message: 'spec.quorum.minimumOnline: must not exceed the number of spec.nodes'
               rule: '!has(self.quorum) || !has(self.quorum.minimumOnline) || self.quorum.minimumOnline
                 <= size(self.nodes)'
+            - message: 'spec.quorum.voters: must not contain a node of spec.nodes;
+                remove it from one of the lists'
+              rule: '!has(self.quorum) || !has(self.quorum.voters) || self.quorum.voters.all(v,
+                !(v in self.nodes))'
+            - message: 'spec.quorum.voters: together with spec.nodes, at most 32 nodes
+                are allowed; remove some'
+              rule: '!has(self.quorum) || !has(self.quorum.voters) || size(self.nodes)
+                + size(self.quorum.voters) <= 32'
           status:
             default:
               conditions:
@@ -2975,6 +3019,39 @@ spec:
     message: "spec.schedulingGates: only the operator may remove the gate quorate.io/quorum; see the conditions of the pod's ResourceGroup"
 
 ---
+# Source: quorate/templates/admission-groups.yaml
+# Only warns: a group of two nodes is valid, but with the defaults it is down more often than a single node.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: quorate-two-nodes
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.2.0
+spec:
+  failurePolicy: Ignore
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [quorate.io]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE]
+      resources: [resourcegroups]
+  matchConditions:
+  - name: spec-changes
+    expression: oldObject == null || object.spec != oldObject.spec
+  validations:
+  - expression: >-
+      size(object.spec.nodes) + size(object.spec.?quorum.?voters.orValue([])) != 2
+      || object.spec.?quorum.?rule.orValue('Majority') != 'Majority' || object.spec.?quorum.?witness.orValue('None') != 'None'
+      || object.spec.?quorum.?onLoss.orValue('Suspend') != 'Suspend'
+    message: >-
+      spec.nodes: a group of two nodes stops when either of them is lost; add a third node to spec.nodes or spec.quorum.voters,
+      or set spec.quorum.witness to ControlPlane, or spec.quorum.rule to AtLeastOne
+
+---
 # Source: quorate/templates/admission-jobs.yaml
 # The operator creates Jobs in a namespace that allows privileged pods. These policies keep a compromised operator from getting
 # root on the nodes that way: a Job with access to the host must equal a PodTemplate, which the operator cannot write.
@@ -3589,6 +3666,22 @@ metadata:
 spec:
   policyName: quorate-gate-opening
   validationActions: [Deny]
+
+---
+# Source: quorate/templates/admission-groups.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: quorate-two-nodes
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.2.0
+spec:
+  policyName: quorate-two-nodes
+  validationActions: [Warn]
 
 ---
 # Source: quorate/templates/admission-jobs.yaml

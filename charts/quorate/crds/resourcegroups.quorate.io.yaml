@@ -312,6 +312,17 @@ spec:
                         10s to 24h, such as 20s or 1m30s'
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('10s') && duration(self) <= duration('24h')
+                  onKubeletFailure:
+                    description: 'What a group with agents does when its node has
+                      missed its heartbeats, or has been not Ready, for the grace
+                      period but still has its votes. RevokeVotes (the default): the
+                      other owners stop voting for the node, its agent freezes the
+                      pod''s cgroup, and the group fails over. WaitForFence: the instance
+                      keeps running until a fence or a person has stopped the node.'
+                    enum:
+                    - RevokeVotes
+                    - WaitForFence
+                    type: string
                   policy:
                     default: NextInOrder
                     description: 'NextInOrder: the group moves to the first eligible
@@ -463,7 +474,7 @@ spec:
                     type: string
                   rule:
                     default: Majority
-                    description: 'Majority: more than half of spec.nodes must be online.
+                    description: 'Majority: more than half of the owners must be online.
                       AtLeastOne: one online owner is enough. MinimumOnline: at least
                       minimumOnline owners must be online. SufficientResources: expression
                       must be true.'
@@ -473,6 +484,26 @@ spec:
                     - MinimumOnline
                     - SufficientResources
                     type: string
+                  voters:
+                    description: Further owners that count toward quorum but never
+                      run the group, such as a tie-breaker for two nodes. Requires
+                      the rule Majority and the witness None. A node must not also
+                      be in spec.nodes.
+                    items:
+                      maxLength: 240
+                      type: string
+                      x-kubernetes-validations:
+                      - message: must be a node name as kubectl get nodes shows it,
+                          such as worker-1, and contain only lowercase letters, digits,
+                          '-' and '.'
+                        rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                    maxItems: 30
+                    type: array
+                    x-kubernetes-list-type: atomic
+                    x-kubernetes-validations:
+                    - message: 'spec.quorum.voters: each node may be listed only once;
+                        remove the duplicate'
+                      rule: self.all(n, self.exists_one(m, m == n))
                   witness:
                     default: None
                     description: 'None: only owners count toward quorum. ControlPlane:
@@ -484,6 +515,11 @@ spec:
                     type: string
                 type: object
                 x-kubernetes-validations:
+                - message: 'spec.quorum.voters: requires the rule Majority and the
+                    witness None; remove the voters or these settings'
+                  rule: '!has(self.voters) || size(self.voters) == 0 || (!has(self.rule)
+                    || self.rule == ''Majority'') && (!has(self.witness) || self.witness
+                    == ''None'')'
                 - message: 'spec.quorum.expression: is required with rule SufficientResources,
                     and not allowed with any other rule'
                   rule: (has(self.rule) && self.rule == 'SufficientResources') ==
@@ -661,6 +697,14 @@ spec:
             - message: 'spec.quorum.minimumOnline: must not exceed the number of spec.nodes'
               rule: '!has(self.quorum) || !has(self.quorum.minimumOnline) || self.quorum.minimumOnline
                 <= size(self.nodes)'
+            - message: 'spec.quorum.voters: must not contain a node of spec.nodes;
+                remove it from one of the lists'
+              rule: '!has(self.quorum) || !has(self.quorum.voters) || self.quorum.voters.all(v,
+                !(v in self.nodes))'
+            - message: 'spec.quorum.voters: together with spec.nodes, at most 32 nodes
+                are allowed; remove some'
+              rule: '!has(self.quorum) || !has(self.quorum.voters) || size(self.nodes)
+                + size(self.quorum.voters) <= 32'
           status:
             default:
               conditions:

@@ -101,7 +101,7 @@ public final class QuorateOperator implements AutoCloseable {
         var events = new Events(api, clock, storyteller);
         eventSources = new EventSources(client, settings, heartbeats, events,
                 new ClusterRecords(api, settings.namespace(), clock));
-        this.agents = agents.map(b -> new AgentCoordinator(b, eventSources, api));
+        this.agents = agents.map(b -> new AgentCoordinator(b, eventSources, api, events));
         var said = agents.map(Agents.class::cast).orElse(Agents.NONE);
         reads = new SharedReads(api, eventSources::cache, System::nanoTime);
         var groupRecords = new GroupRecords(api, clock);

@@ -24,6 +24,7 @@ import io.quorate.core.state.Recorded;
 import io.quorate.observe.capacity.NodeLoads;
 import io.quorate.observe.capacity.RoomReading;
 import io.quorate.observe.heartbeat.Heartbeats;
+import io.quorate.observe.node.ControlPlaneNodes;
 import io.quorate.observe.node.Fences;
 import io.quorate.observe.node.Nodes;
 import io.quorate.observe.policy.Declarations;
@@ -166,7 +167,7 @@ public final class Observer {
                 new SurroundingsReading(api, readiness).of(group, declared, record, seen.sights.values(), asked,
                         testimony(declared.uid(), record, pods), record.mandate().filter(m -> !m.isWithdrawn())
                                 .map(_ -> sharedVolumes.of(api, pods)).orElse(Map.of()),
-                        refusing, now));
+                        refusing, ControlPlaneNodes.vital(api.cachedControlPlaneNodes()), now));
         return Optional.of(new Observation(group, quorums.answered(state, group, seen.nodes), recorded.uid(),
                 recorded.version(), Map.copyOf(seen.versions), asked));
     }

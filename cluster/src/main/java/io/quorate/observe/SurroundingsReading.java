@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads what a group depends on beyond its own nodes and pods; a group that declares no such thing costs no read. */
 final class SurroundingsReading {
@@ -34,12 +35,14 @@ final class SurroundingsReading {
 
     Surroundings of(ResourceGroup group, Declaration declared, GroupRecord record, Collection<ObservedNode> nodes,
             List<Relocation> asked, AgentObservations testimony, Map<String, String> shared, Optional<String> refusing,
+            Set<String> vitalToControlPlane,
             Instant now) {
         var readiness = new HashMap<String, Readiness>();
         var wrong = objects(group, readiness, record.finished());
         return new Surroundings(readiness, Map.of(), Declarations.window(group, now),
                 others.of(declared, nodes), rivals.of(declared, record, nodes, now),
-                asked.stream().map(RelocationReading::sight).toList(), testimony, shared, wrong, refusing);
+                asked.stream().map(RelocationReading::sight).toList(), testimony, shared, wrong, refusing,
+                vitalToControlPlane);
     }
 
     /**

@@ -32,6 +32,9 @@ public interface InformerCache {
 
     Optional<Node> node(String name);
 
+    /** Lists the nodes that run an API server or etcd. */
+    List<Node> controlPlaneNodes();
+
     Optional<NodeFence> nodeFence(String name);
 
     List<NodeFence> nodeFences();

@@ -18,6 +18,7 @@ import io.quorate.core.rules.NodeUpkeep;
 import io.quorate.core.rules.OwnerChange;
 import io.quorate.core.rules.Rebuild;
 import io.quorate.core.rules.RecordUpdate;
+import io.quorate.core.rules.Revocation;
 import io.quorate.core.rules.StartBlockers;
 import io.quorate.core.rules.Starting;
 import io.quorate.core.rules.Stopping;
@@ -85,6 +86,8 @@ public final class Planner {
                 () -> Stopping.steps(s),
                 // Where its nodes can make sure that it is halted for good, they do.
                 () -> Sealing.steps(s),
+                // A node whose kubelet has failed loses its votes.
+                () -> Revocation.steps(s),
                 // Where nothing smaller can prove the stop, the node is fenced.
                 () -> Fencing.steps(s),
                 // Where other nodes are to vote, what runs comes under a new epoch.

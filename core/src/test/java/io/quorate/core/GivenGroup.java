@@ -26,7 +26,7 @@ final class GivenGroup {
             "onLoss",
             "startup", "failover", "grace", "notReadyFor", "failures", "failback", "accepts", "stopTimeout",
             "resources",
-            "constraints", "recovery", "deleting", "shownEpoch");
+            "constraints", "recovery", "deleting", "shownEpoch", "voters", "onKubeletFailure");
 
     private GivenGroup() {}
 
@@ -51,7 +51,7 @@ final class GivenGroup {
         return new QuorumPolicy(constant(QuorumPolicy.Rule.class, words[0]),
                 words.length > 1 ? Integer.parseInt(words[1]) : 0,
                 g.path("witness").asText("None").equals("ControlPlane"),
-                constant(QuorumPolicy.OnLoss.class, g.path("onLoss").asText("Suspend")));
+                constant(QuorumPolicy.OnLoss.class, g.path("onLoss").asText("Suspend")), Given.texts(g.path("voters")));
     }
 
     /** {@code FirstAvailable}, {@code HomeNode} or {@code AllOwners 2m}. */
@@ -67,7 +67,8 @@ final class GivenGroup {
                 .map(w -> new FailoverPolicy.FailureLimit(Integer.parseInt(w[0]), Given.span(w[1]), Given.span(w[2])));
         return new FailoverPolicy(constant(FailoverPolicy.Kind.class, g.path("failover").asText("NextInOrder")),
                 Given.span(g.path("grace").asText("20s")),
-                Optional.ofNullable(g.get("notReadyFor")).map(t -> Given.span(t.asText())), limit);
+                Optional.ofNullable(g.get("notReadyFor")).map(t -> Given.span(t.asText())), limit,
+                !g.path("onKubeletFailure").asText().equals("WaitForFence"));
     }
 
     /** {@code Never}, {@code Automatic}; then {@code , soak 10m} and {@code , window}. */

@@ -72,7 +72,7 @@ final class GivenNode {
 
     /**
      * {@code online}, {@code silent 25s}, {@code unproven 3s}, {@code together 40s} (silent with most others, not believed for that long), {@code not-ready 5s} or {@code missing}; then, after
-     * commas: {@code slow 30s} (renews less often, and may be silent for that much longer), {@code cordoned}, {@code remediated}, {@code out-of-service}, {@code contradicted}, {@code declared out of service by us}, {@code boot 2}, {@code another machine},
+     * commas: {@code slow 30s} (renews less often, and may be silent for that much longer), {@code overdue} (an unproven node has missed its first renewal), {@code cordoned}, {@code remediated}, {@code out-of-service}, {@code contradicted}, {@code declared out of service by us}, {@code boot 2}, {@code another machine},
      * {@code clone} (another machine, from the same disk image), {@code registered anew}, {@code no record}, {@code record up|down}, {@code up for 5m},
      * {@code lost 40m and 20m and 1m ago}, {@code allotted 3} (for what its pods ask), {@code allotted 3 for cpu 1}, {@code apart from nobody} (as its room says, whatever the group declares),
      * {@code not allotted}, {@code room of shop/other}, {@code room of shop/other apart from this}, {@code free cpu 2
@@ -116,6 +116,7 @@ final class GivenNode {
             }
             case "silent" -> heartbeat = new Heartbeat.Heard(Given.span(rest));
             case "unproven" -> heartbeat = new Heartbeat.Unproven(Given.span(rest));
+            case "overdue" -> heartbeat = new Heartbeat.Unproven(heartbeat.silence(), true);
             case "together" -> heartbeat = new Heartbeat.MassSilence(Given.span(rest));
             case "not-ready" -> notReady = Given.span(rest);
             case "missing" -> exists = false;

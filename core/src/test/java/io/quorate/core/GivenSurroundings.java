@@ -36,7 +36,8 @@ final class GivenSurroundings {
                 root.path("shared").propertyStream()
                         .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().asText())),
                 Optional.ofNullable(root.get("wrong")).map(JsonNode::asText),
-                Optional.ofNullable(root.get("refusing")).map(JsonNode::asText));
+                Optional.ofNullable(root.get("refusing")).map(JsonNode::asText),
+                Set.copyOf(Given.texts(root.path("controlPlane"))));
     }
 
     /** {@code yes}, or {@code no: why}. */

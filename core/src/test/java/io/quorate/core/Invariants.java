@@ -72,9 +72,9 @@ final class Invariants {
                 said.votersOutdated(),
                 said.isolatedNodes(), said.unavailableAgents(), said.allAgentsAvailable(), said.podHasAgentVolume(),
                 before.mandate().flatMap(VotingRecord::config), said.votesFreeFor(), said.sealRequested(),
-                said.sealedConfig());
+                said.sealedConfig(), said.lease());
         return new Surroundings(now.objects(), now.sufficient(), now.window(), now.others(), now.rivals(),
-                now.relocations(), free, now.shared(), now.wrong(), now.refusing());
+                now.relocations(), free, now.shared(), now.wrong(), now.refusing(), now.vitalToControlPlane());
     }
 
     /** Why the group would not be taken off its node if that fell silent now. */
@@ -211,6 +211,7 @@ final class Invariants {
         holds(claim.filter(c -> state.node(node).machine().sameMachine(c.machine())).isPresent(),
                 "1: opens on another machine than the claimed one");
         holds(quorum.yes(), "2: opens without quorum");
+        holds(!state.declared().votesOnly(node), "opens on a node that only votes");
         holds(before.instance(pod.uid()).filter(i -> !i.settled() && before.rightful(i)).isPresent(),
                 "1: opens what is not admitted");
         holds(before.unsettled().stream().allMatch(before::rightful)

@@ -177,7 +177,7 @@ final class Neighbours {
                 new Recorded.Present(group.record, true), nodes,
                 group.pod.stream().toList(), Map.of("main", new Workload.Valid("StatefulSet", group.declared.name())),
                 new Surroundings(Map.of(), Map.of(), Optional.empty(), others, List.of(), group.relocations,
-                        AgentObservations.NONE, Map.of(), Optional.empty(), Optional.empty()));
+                        AgentObservations.NONE, Map.of(), Optional.empty(), Optional.empty(), Set.of()));
     }
 
     private ObservedNode node(Group group, String name) {

@@ -41,7 +41,7 @@ class NoPingPongTest {
         Declaration of(String name, String other, int priority, List<String> nodes) {
             return new Declaration("shop", name, "uid-" + name, nodes, Declaration.Run.ALWAYS, priority,
                     QuorumPolicy.MAJORITY, StartupPolicy.FIRST_AVAILABLE,
-                    new FailoverPolicy(failover, Duration.ofSeconds(20), Optional.empty(), Optional.empty()),
+                    new FailoverPolicy(failover, Duration.ofSeconds(20), Optional.empty(), Optional.empty(), true),
                     new FailbackPolicy(failback, Duration.ZERO, false),
                     new FencingPolicy(java.util.Set.of(Evidence.Kind.OutOfService), true, Duration.ofSeconds(30)),
                     List.of(Resource.MAIN), kind.map(k -> new Constraint(k, other, required)).stream().toList(),

@@ -79,7 +79,7 @@ class SmallWorldsTest {
                 .flatMap(rule -> Stream.of(false, true).flatMap(witness -> Stream.of(QuorumPolicy.OnLoss.values())
                         .map(loss -> new QuorumPolicy(rule, rule == QuorumPolicy.Rule.MINIMUM_ONLINE ? owners : 0,
                                 witness,
-                                loss))))
+                                loss, List.of()))))
                 .toList();
     }
 

@@ -6,7 +6,7 @@ resources:
 conditions:
   Ready: TRUE Active — The group is active on n299 under epoch 3.
   Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
-  Active: "TRUE InstancesReady — db-0 is ready on n299. Failover from n299 is on hold. Node n299 is no longer an owner, but the group stays there until it can start elsewhere. Make an owner available, or add the node to spec.nodes again. No owner can take over. Node n202 is cordoned: it counts toward quorum, but the group does not start there. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+  Active: "TRUE InstancesReady — db-0 is ready on n299. Failover from n299 is on hold. Node n299 is no longer in spec.nodes, but the group stays there until it can start elsewhere. Make an owner available, or add the node to spec.nodes again. No owner can take over. Node n202 is cordoned: it counts toward quorum, but the group does not start there. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there."
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
@@ -19,5 +19,5 @@ not done:
   - "Start on n202: Cordoned — Node n202 is cordoned: it counts toward quorum, but the group does not start there."
   - "Start on n208: Cordoned — Node n208 is cordoned: it counts toward quorum, but the group does not start there."
   - "Start on n214: Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
-  - "Failover from n299: NoEligibleOwner — Node n299 is no longer an owner, but the group stays there until it can start elsewhere. Make an owner available, or add the node to spec.nodes again. No owner can take over. Node n202 is cordoned: it counts toward quorum, but the group does not start there. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+  - "Failover from n299: NoEligibleOwner — Node n299 is no longer in spec.nodes, but the group stays there until it can start elsewhere. Make an owner available, or add the node to spec.nodes again. No owner can take over. Node n202 is cordoned: it counts toward quorum, but the group does not start there. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 look again: on the next event

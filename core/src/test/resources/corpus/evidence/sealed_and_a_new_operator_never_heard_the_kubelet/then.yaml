@@ -20,4 +20,4 @@ in doubt:
 not done:
   - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
   - "Start on n202: NodeSilent — Node n202 is unreachable from the group's other nodes. Its boot ID is boot-1."
-look again: 8s
+look again: 1s

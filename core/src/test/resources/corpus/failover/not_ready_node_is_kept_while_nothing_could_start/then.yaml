@@ -4,9 +4,9 @@ active: "n202, epoch 1"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: TRUE Active — The group is active on n202 under epoch 1.
+  Ready: "FALSE NodeNotReady — Node n202 is not Ready. The status of db-0 may be out of date. Failover from n202 is on hold. The group starts after group shop/ledger, which does not exist. Create that group, or remove the constraint."
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (not Ready)."
-  Active: "TRUE InstancesReady — db-0 is ready on n202. Failover from n202 is on hold. The group starts after group shop/ledger, which does not exist. Create that group, or remove the constraint."
+  Active: "UNKNOWN NodeNotReady — Node n202 is not Ready. The status of db-0 may be out of date. Failover from n202 is on hold. The group starts after group shop/ledger, which does not exist. Create that group, or remove the constraint."
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
@@ -17,4 +17,4 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Failover from n202: WaitsForGroup — The group starts after group shop/ledger, which does not exist. Create that group, or remove the constraint."
-look again: on the next event
+look again: 15s

@@ -10,7 +10,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node. Or add a third node to spec.nodes, so that the agents can prove the stop."
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node. Or add a third node to spec.nodes or spec.quorum.voters, so that the agents can prove the stop."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"

@@ -10,8 +10,8 @@ active: "n202, epoch 1"
 resources:
   - "main: db-0 Ready"
 conditions:
-  Ready: "FALSE VotesMissing — The group has 1 of 2 owners online and needs 2. Missing: n208 (no heartbeats)."
-  Quorate: "FALSE VotesMissing — The group has 1 of 2 owners online and needs 2. Missing: n208 (no heartbeats)."
+  Ready: "FALSE VotesMissing — The group has 1 of 2 owners online and needs 2. Missing: n208 (no heartbeats). A group of two nodes needs both. Add a third node to spec.nodes or spec.quorum.voters, or set spec.quorum.witness to ControlPlane, or spec.quorum.rule to AtLeastOne."
+  Quorate: "FALSE VotesMissing — The group has 1 of 2 owners online and needs 2. Missing: n208 (no heartbeats). A group of two nodes needs both. Add a third node to spec.nodes or spec.quorum.voters, or set spec.quorum.witness to ControlPlane, or spec.quorum.rule to AtLeastOne."
   Active: TRUE InstancesReady — db-0 is ready on n202.
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: "FALSE StopNotProven — db-0 on n202 may still be running. Quorum is lost, but the stop is not proven yet."

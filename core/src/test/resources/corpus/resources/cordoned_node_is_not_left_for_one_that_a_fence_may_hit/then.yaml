@@ -11,7 +11,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NoMargin — The group would lose quorum if n202 or n208 failed.
+  ReadyToFailOver: "FALSE NoMargin — The group would lose quorum if n202 or n208 failed. A group of two nodes needs both. Add a third node to spec.nodes or spec.quorum.voters, or set spec.quorum.witness to ControlPlane, or spec.quorum.rule to AtLeastOne."
 votes:
   n202: "counted, ACTIVE Cordoned — Node n202 is cordoned. Running pods stay there; once they are drained or deleted, the group starts on another owner."
   n208: "counted, READY Eligible"

@@ -66,6 +66,11 @@ public final class AgentRegistry implements Agents {
             return withoutPairKeys.filter(uids -> !uids.contains(uid)).isPresent();
         }
 
+        /** An agent of 0.1.0, which also has no pair keys, renews its vote for as long as the holder asks. */
+        boolean canRevokeVotes() {
+            return withoutPairKeys.isPresent() && error.isEmpty();
+        }
+
         Optional<VotingConfig> config(String uid) {
             return Optional.ofNullable(groups.get(uid)).flatMap(SyncRequest.GroupState::config);
         }
@@ -158,6 +163,7 @@ public final class AgentRegistry implements Agents {
 
     @Override
     public synchronized void seal(String uid, VotingConfig config) {
+        connectivity.stopTracking(uid);
         Optional.ofNullable(groups.get(uid)).ifPresent(
                 g -> publishAssignments(new TrackedGroup(g.declared(), g.record(), g.config(), Optional.of(config),
                         g.assignedNodes())));
@@ -178,6 +184,18 @@ public final class AgentRegistry implements Agents {
     }
 
     /**
+     * Returns the groups whose pods were frozen and have resumed since the agent's previous request. The first request that this
+     * operator receives only sets the baseline.
+     */
+    synchronized List<Declaration> thawedGroups(String node, SyncRequest request) {
+        var before = agents.get(node);
+        return request.groups().stream().filter(g -> g.thaws() != null && before != null && groups.containsKey(g.uid()))
+                .filter(g -> g.thaws() > Optional.ofNullable(before.groups().get(g.uid()))
+                        .map(SyncRequest.GroupState::thaws).orElse(0))
+                .map(g -> groups.get(g.uid()).declared()).toList();
+    }
+
+    /**
      * Records an agent's state. A voting config that the agent reports is adopted, because an earlier leader may have
      * issued it.
      *
@@ -192,7 +210,8 @@ public final class AgentRegistry implements Agents {
             Set.copyOf(groupsByNode.getOrDefault(node, Set.of())).forEach(uid -> publishAssignments(groups.get(uid)));
         }
         connectivity.recordSync(agentState.agent().member());
-        request.groups().stream().filter(g -> isActiveNode(node, g))
+        // Votes that the operator has revoked are no sign of a firewall.
+        request.groups().stream().filter(g -> isActiveNode(node, g) && !isBeingSealed(g))
                 .forEach(g -> trackConnectivity(node, g, before != null && before.heldLease(g)));
         request.groups().stream().filter(SyncRequest.GroupState::hasFreeVote).flatMap(g -> staleFreeVoters(g.uid()))
                 .forEach(v -> slot(v.node()).wake());
@@ -235,6 +254,10 @@ public final class AgentRegistry implements Agents {
         var before = lastObservations.getOrDefault(uid, AgentObservations.NONE);
         var current = observe(uid, group.record());
         return !current.reconcileTriggers().equals(before.reconcileTriggers());
+    }
+
+    private boolean isBeingSealed(SyncRequest.GroupState reported) {
+        return groups.get(reported.uid()).configToSeal().equals(reported.config());
     }
 
     /** Returns whether the report comes from the group's active node and concerns the current epoch. */
@@ -285,7 +308,23 @@ public final class AgentRegistry implements Agents {
                 config.isPresent()
                         && Optional.ofNullable(groups.get(uid)).flatMap(TrackedGroup::configToSeal).equals(config),
                 config.filter(cfg -> cfg.isSealQuorum(cfg.voters().stream()
-                        .filter(v -> reports(uid, v, g -> g.sealedEpoch() >= cfg.epoch())).toList())));
+                        .filter(v -> reports(uid, v, g -> g.sealedEpoch() >= cfg.epoch())).toList())),
+                config.filter(cfg -> cfg.epoch() == record.epoch())
+                        .flatMap(cfg -> record.claim().map(claim -> lease(uid, cfg, claim.node())))
+                        .orElse(AgentObservations.Lease.UNKNOWN));
+    }
+
+    private AgentObservations.Lease lease(String uid, VotingConfig config, String activeNode) {
+        var connected = Lists.filter(config.voters(),
+                v -> connectivity.syncedRecently(v) && reports(uid, v, _ -> true));
+        var holder = Lists.find(connected, v -> v.node().equals(activeNode))
+                .map(v -> agents.get(v.node()).groups().get(uid));
+        var revoking = Lists.filter(connected,
+                v -> !v.node().equals(activeNode) && agents.get(v.node()).canRevokeVotes());
+        return new AgentObservations.Lease(
+                holder.filter(state -> state.leaseHeld() && state.config().equals(Optional.of(config))).isPresent(),
+                config.isSealQuorum(revoking),
+                holder.filter(state -> state.sealedEpoch() >= config.epoch()).isPresent());
     }
 
     private Optional<AgentObservations.Withdrawal> withdrawal(String uid, GroupRecord record) {

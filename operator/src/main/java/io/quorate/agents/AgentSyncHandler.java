@@ -50,6 +50,9 @@ public final class AgentSyncHandler implements HttpHandler {
 
         /** Enqueues a group for reconciliation because its agents report a change. */
         void enqueue(Declaration group);
+
+        /** Reports that the group's pods were frozen on the node, and have resumed there. */
+        void onFreeze(Declaration group, String node);
     }
 
     private final Supplier<Optional<Leader>> leader;
@@ -121,6 +124,7 @@ public final class AgentSyncHandler implements HttpHandler {
         var duplicate = leader.registry().checkDuplicate(node, request);
         var rejection = duplicate.filter(c -> !c.preferred()).map(DuplicateNodeDetector.Duplicate::message);
         if (rejection.isEmpty()) {
+            leader.registry().thawedGroups(node, request).forEach(group -> leader.onFreeze(group, node));
             leader.registry().recordSync(node, duplicate.map(c -> request.withError(c.message())).orElse(request))
                     .forEach(leader::enqueue);
             leader.onAgentSync(request.knownVersion().isEmpty());

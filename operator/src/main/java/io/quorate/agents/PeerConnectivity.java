@@ -175,9 +175,14 @@ final class PeerConnectivity {
                 .isEmpty();
     }
 
-    void forget(String uid) {
+    /** Drops the suspicion that the group's agents cannot reach each other. */
+    void stopTracking(String uid) {
         leaselessSince.remove(uid);
         partitions.remove(uid);
+    }
+
+    void forget(String uid) {
+        stopTracking(uid);
         withdrawals.remove(uid);
         freeSince.remove(uid);
     }

@@ -1,5 +1,7 @@
 package io.quorate.reconcile;
 
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Metrics;
 import io.quorate.agents.AgentRegistry;
 import io.quorate.agents.AgentSyncHandler;
 import io.quorate.api.v1alpha1.ResourceGroup;
@@ -7,6 +9,7 @@ import io.quorate.core.spec.Declaration;
 import io.quorate.port.ApiException;
 import io.quorate.port.client.KubernetesApi;
 import io.quorate.port.objects.AgentCsiDriver;
+import io.quorate.report.Events;
 import io.quorate.watch.EventSources;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,10 +28,12 @@ public final class AgentCoordinator implements AgentSyncHandler.Leader {
     private final AgentRegistry registry;
     private final EventSources eventSources;
     private final KubernetesApi api;
+    private final Events events;
     private final AtomicBoolean annotationPending = new AtomicBoolean(true);
     private final AtomicLong lastAttempt = new AtomicLong(System.nanoTime() - RETRY_INTERVAL.toNanos() - 1);
 
-    public AgentCoordinator(AgentRegistry registry, EventSources eventSources, KubernetesApi api) {
+    public AgentCoordinator(AgentRegistry registry, EventSources eventSources, KubernetesApi api, Events events) {
+        this.events = events;
         this.registry = registry;
         this.eventSources = eventSources;
         this.api = api;
@@ -82,4 +87,17 @@ public final class AgentCoordinator implements AgentSyncHandler.Leader {
 
     @Override
     public void enqueue(Declaration group) { eventSources.enqueue(group.namespace(), group.name()); }
+
+    @Override
+    public void onFreeze(Declaration group, String node) {
+        Counter.builder("quorate.group.freezes")
+                .description("Number of times that the pods of a group were frozen and resumed on the same node.")
+                .tags("namespace", group.namespace(), "group", group.name()).register(Metrics.globalRegistry)
+                .increment();
+        eventSources.cache().group(group.namespace(), group.name()).ifPresent(object -> events.tell(object, true,
+                "InstanceFrozen",
+                "The group's pods on " + node
+                        + " were frozen because the node had lost its votes, and have resumed. If this recurs, check"
+                        + " the node's network and CPU load, or raise the chart value agent.hold."));
+    }
 }

@@ -11,6 +11,7 @@ import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.observe.node.ControlPlaneNodes;
 import io.quorate.port.InformerCache;
 import io.quorate.port.objects.OperatorScope;
 import java.util.List;
@@ -31,7 +32,11 @@ record JosdkInformerCache(String operatorNamespace, IndexerResourceCache<Resourc
 
     private static final String BY_GROUP = "by-group";
 
+    private static final String CONTROL_PLANE = "control-plane";
+
     JosdkInformerCache {
+        nodes.addIndexers(
+                Map.of(CONTROL_PLANE, n -> ControlPlaneNodes.isMember(n) ? List.of(CONTROL_PLANE) : List.of()));
         pods.addIndexers(Map.of(BY_GROUP, p -> List.of(
                 key(p.getMetadata().getNamespace(), p.getMetadata().getLabels().get(Names.GROUP_LABEL)))));
     }
@@ -61,6 +66,9 @@ record JosdkInformerCache(String operatorNamespace, IndexerResourceCache<Resourc
 
     @Override
     public Optional<Node> node(String name) { return nodes.get(new ResourceID(name)); }
+
+    @Override
+    public List<Node> controlPlaneNodes() { return nodes.byIndex(CONTROL_PLANE, CONTROL_PLANE); }
 
     @Override
     public Optional<NodeFence> nodeFence(String name) { return fences.get(new ResourceID(name)); }

@@ -22,6 +22,7 @@ import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.api.v1alpha1.RunPolicy;
 import io.quorate.observe.node.Fences;
 import io.quorate.observe.node.Nodes;
+import io.quorate.observe.policy.Declarations;
 import io.quorate.observe.workload.PodRequests;
 import io.quorate.port.InformerCache;
 import io.quorate.port.objects.PodTemplates;
@@ -84,7 +85,8 @@ public final class Triggers {
     /** The nodes in the group's spec, the owners that are still in force, and the nodes of its instances in doubt. */
     private static List<String> nodesOf(ResourceGroup group) {
         var status = Optional.ofNullable(group.getStatus());
-        var listed = Optional.ofNullable(group.getSpec()).map(ResourceGroupSpec::nodes).orElse(List.of()).stream();
+        var listed = Optional.ofNullable(group.getSpec()).filter(spec -> spec.nodes() != null).map(Declarations::owners)
+                .orElse(List.of()).stream();
         var owners = status.map(ResourceGroupStatus::owners).orElse(List.of()).stream().map(OwnerStatus::node);
         var inDoubt = status.map(ResourceGroupStatus::inDoubt).orElse(List.of()).stream().map(InDoubt::node);
         return Stream.of(listed, owners, inDoubt, status.map(ResourceGroupStatus::activeNode).stream())

@@ -79,6 +79,60 @@ class AgentRegistryTest {
     }
 
     @Test
+    void votes_are_revocable_only_while_enough_other_agents_of_this_version_are_connected() {
+        var guarded = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
+        reconcile(guarded);
+        for (var node : List.of(1, 2, 3)) {
+            assertThat(observe(guarded).lease().revocable()).isFalse();
+            sync(node, List.of(voterState(false, 0)));
+            assertThat(observe(guarded).lease().revocable()).as("an agent of 0.1.0").isFalse();
+            registry.recordSync("w" + node,
+                    new SyncRequest(node, "10.0.0." + node, 7412, "", List.of(voterState(false, 0)), null, Set.of()));
+        }
+        assertThat(observe(guarded).lease().revocable()).isTrue();
+
+        now = now.plus(PeerConnectivity.SYNC_TIMEOUT);
+        assertThat(observe(guarded).lease().revocable()).isFalse();
+    }
+
+    @Test
+    void revoked_votes_are_not_withdrawn_and_only_the_holders_own_seal_shows_that_it_lives() {
+        var guarded = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
+        reconcile(guarded);
+        sync(1, List.of(holderState(true, "db-0")));
+        assertThat(observe(guarded).lease().held()).isTrue();
+
+        registry.seal(GROUP, CONFIG);
+        for (var i = 0; i < 6; i++) {
+            sync(1, List.of(holderState(false, "db-0")));
+            Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 2))));
+            now = now.plusSeconds(20);
+        }
+        assertThat(observe(guarded).withdrawal()).isEmpty();
+        assertThat(observe(guarded).lease()).isEqualTo(AgentObservations.Lease.UNKNOWN);
+
+        sync(1, List.of(voterState(true, 2)));
+        assertThat(observe(guarded).lease().sealedByHolder()).isTrue();
+    }
+
+    @Test
+    void each_freeze_is_reported_once() {
+        reconcile(AssignmentPlannerTest.RUNNING);
+        var reported = Stream.of(3, 3, 4, 4, null, 1).map(thaws -> {
+            var request = new SyncRequest(1, "10.0.0.1", 7412, "",
+                    List.of(new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, null, false,
+                            Set.of(), Set.of(), "", 0, null, Set.of(), thaws)),
+                    null);
+            var thawed = registry.thawedGroups("w1", request);
+            registry.recordSync("w1", request);
+            return thawed.size();
+        });
+
+        assertThat(reported).as("a baseline, a freeze, a restart of the agent, and a freeze").containsExactly(0, 0, 1,
+                0, 0, 1);
+    }
+
+    @Test
     void group_is_assigned_only_to_its_own_nodes() throws InterruptedException {
         Stream.of(1, 2, 3, 4).forEach(this::sync);
         var other = assignmentsOf(4);

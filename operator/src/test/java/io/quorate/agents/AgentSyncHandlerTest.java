@@ -46,6 +46,9 @@ class AgentSyncHandlerTest {
     private final List<String> enqueued = new CopyOnWriteArrayList<>();
     private final AgentSyncHandler.Leader leader = new AgentSyncHandler.Leader() {
         @Override
+        public void onFreeze(Declaration group, String node) {}
+
+        @Override
         public void onAgentSync(boolean agentStarted) {}
 
         @Override

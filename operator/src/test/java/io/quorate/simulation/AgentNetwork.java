@@ -30,6 +30,8 @@ final class AgentNetwork {
 
     long millis() { return world.millis; }
 
+    void note(Fault fault) { world.occurred.add(fault); }
+
     /** An ID that no earlier vote request had. */
     long nextRequestId() { return ++lastRequestId; }
 

@@ -16,6 +16,8 @@ enum Fault {
     NO_TRACE,
     /** A group leaves a node for nothing but the votes that it has lost there. */
     SELF_FENCED,
+    /** A voter refuses to renew its vote for a node that still reaches it. */
+    VOTE_REVOKED,
     /** What was halted goes on, as nobody else has run the group meanwhile. */
     HALTED_FOR_A_WHILE,
     /** An agent has forgotten what it promised. */

@@ -59,6 +59,11 @@ final class SimulatedAgent {
         disk.assignments.values().forEach(this::applyAssignment);
     }
 
+    /** Some agents are of 0.1.0, and never stop renewing a vote. */
+    private boolean isOldVersion() {
+        return disk.member.number() % 8 == 0;
+    }
+
     private Duration now() { return machine.uptime(network.millis()); }
 
     private VotingParticipant participant(String group) {
@@ -130,7 +135,13 @@ final class SimulatedAgent {
 
     private void onVoteRequest(String group, long requestId, VoteRequest request) {
         address(group, request.requester()).ifPresent(replyTo -> {
-            var response = participant(group).respond(request, now(), assignments.get(group).settledEpochs());
+            var assignment = assignments.get(group);
+            var response = participant(group).respond(isOldVersion() ? request : assignment.restrict(request), now(),
+                    assignment.settledEpochs());
+            if (!response.granted()
+                    && participant(group).respond(request, now(), assignment.settledEpochs()).granted()) {
+                network.note(Fault.VOTE_REVOKED);
+            }
             update(group, s -> s.withVoter(response.next()));
             network.send(machine, replyTo, a -> a.update(group,
                     s -> s.recordResponse(requestId, disk.member, response.granted(), response.next().highestEpoch())));
@@ -232,14 +243,16 @@ final class SimulatedAgent {
     }
 
     private Optional<Permit> next(String pod, Permit permit) {
-        return Optional.ofNullable(assignments.get(permit.groupUid()))
-                .flatMap(d -> d.nextPermit(pod, permit, permit(d), now()));
+        return Assignment
+                .superseded(permit, participant(permit.groupUid()).holder().filter(_ -> !isOldVersion()), now())
+                .or(() -> Optional.ofNullable(assignments.get(permit.groupUid()))
+                        .flatMap(d -> d.nextPermit(pod, permit, permit(d), now())));
     }
 
     private SyncRequest report() {
         return new SyncRequest(disk.member.number(), machine.address.getAddress().getHostAddress(),
                 machine.address.getPort(), knownVersion, assignments.values().stream().map(this::report).toList(),
-                null);
+                null, isOldVersion() ? null : Set.of());
     }
 
     private SyncRequest.GroupState report(Assignment assignment) {

@@ -192,6 +192,9 @@ final class SimulatedInformers implements InformerCache {
     public Optional<Node> node(String name) { return Optional.ofNullable(nodes.cache.get(name)); }
 
     @Override
+    public List<Node> controlPlaneNodes() { return List.of(); }
+
+    @Override
     public Optional<NodeFence> nodeFence(String name) { return Optional.ofNullable(fences.cache.get(name)); }
 
     @Override

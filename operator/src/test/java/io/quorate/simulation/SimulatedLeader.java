@@ -17,4 +17,7 @@ record SimulatedLeader(World world, AgentRegistry registry, WorkQueue queue) imp
 
     @Override
     public void enqueue(Declaration group) { queue.add(group.name()); }
+
+    @Override
+    public void onFreeze(Declaration group, String node) { world.tell(() -> group.name() + " was frozen on " + node); }
 }

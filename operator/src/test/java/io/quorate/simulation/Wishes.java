@@ -63,19 +63,19 @@ final class Wishes {
     private QuorumSpec quorum(int owners) {
         if (agents && random.nextInt(4) > 0) {
             // Only then it runs by votes.
-            return new QuorumSpec(QuorumRule.Majority, null, null, null, OnLoss.Suspend);
+            return new QuorumSpec(QuorumRule.Majority, null, null, null, OnLoss.Suspend, null);
         }
         var onLoss = random.nextInt(4) == 0 ? OnLoss.Freeze : OnLoss.Suspend;
         if (oneIn(8)) {
             return new QuorumSpec(QuorumRule.SufficientResources, null,
-                    "online.size() >= " + (1 + random.nextInt(owners)), null, onLoss);
+                    "online.size() >= " + (1 + random.nextInt(owners)), null, onLoss, null);
         }
         if (oneIn(4)) {
-            return new QuorumSpec(QuorumRule.MinimumOnline, 1 + random.nextInt(owners), null, null, onLoss);
+            return new QuorumSpec(QuorumRule.MinimumOnline, 1 + random.nextInt(owners), null, null, onLoss, null);
         }
         return random.nextInt(4) == 0
-                ? new QuorumSpec(QuorumRule.AtLeastOne, null, null, null, onLoss)
-                : new QuorumSpec(QuorumRule.Majority, null, null, oneIn(2) ? Witness.ControlPlane : null, onLoss);
+                ? new QuorumSpec(QuorumRule.AtLeastOne, null, null, null, onLoss, null)
+                : new QuorumSpec(QuorumRule.Majority, null, null, oneIn(2) ? Witness.ControlPlane : null, onLoss, null);
     }
 
     private StartupSpec startup() {
@@ -92,7 +92,7 @@ final class Wishes {
                 : FailoverKind.NextInOrder;
         return new FailoverSpec(policy, random.nextInt(3) == 0 ? "40s" : "20s", oneIn(4) ? "15s" : null, oneIn(3)
                 ? new ApplicationFailuresSpec(1 + random.nextInt(3), null, "1m")
-                : null);
+                : null, null);
     }
 
     private FailbackSpec failback() {

@@ -66,7 +66,7 @@
 - {rule: what runs is not stopped while what comes first is missing, file: core/rules/StartBlockers.java, find: ".or(() -> waits(s, s.declared().workloads().getFirst()))", replace: ""}
 - {rule: a workload that changes its resource waits for its old pod, file: core/rules/StartBlockers.java, find: "if (twin.isPresent())", replace: "if (false)"}
 - {rule: nothing is adopted on a node that is not online, file: core/rules/Adoption.java, find: "&& s.online(nodes.getFirst())", replace: ""}
-- {rule: nothing is adopted on a node that is no owner, file: core/rules/Adoption.java, find: "&& s.list().contains(nodes.getFirst())", replace: ""}
+- {rule: nothing is adopted on a node that is no owner, file: core/rules/Adoption.java, find: "&& s.mayRun(nodes.getFirst())", replace: ""}
 - {rule: what is being deleted is not adopted, file: core/rules/Adoption.java, find: ".filter(p -> !p.deleted() && !p.terminal())", replace: ""}
 - {rule: a fence covers only what is deleted, file: core/proof/Fencing.java, find: "return deleted && !s.replaced", replace: "return !s.replaced"}
 - {rule: a group that is there may want to be apart, file: core/owners/Constraints.java, find: "broken(state, node).or(() -> kept(state, node))", replace: "broken(state, node)"}
@@ -205,7 +205,7 @@
 - {rule: an unschedulable pod tries the next owner, file: core/rules/WorkloadFailure.java, find: "return stuck(s, node)", replace: "return Optional.<WorkloadFailure>empty()"}
 - {rule: what runs well is not stopped for a place where the rest has failed, file: core/rules/WorkloadFailure.java, find: "-> well ?", replace: "-> false ?"}
 - {rule: a node that somebody else is about to switch off is left before, file: core/rules/ClaimReview.java, find: "if (urgent(s)) {", replace: "if (false) {"}
-- {rule: a removed owner is left, file: core/rules/Failover.java, find: "if (!s.list().contains(node.name())) {", replace: "if (false) {"}
+- {rule: a removed owner is left, file: core/rules/Failover.java, find: "if (!s.mayRun(node.name())) {", replace: "if (false) {"}
 # Fencing and release
 - {rule: the node record notes a fence before it is asked for, file: core/proof/Fencing.java, find: "return noted.isPresent() ?", replace: "return false ?"}
 - {rule: a node that answers is fenced only when a stop is overdue, file: core/proof/Fencing.java, find: "|| overdue(s, instance) &&", replace: "|| deleted &&"}
@@ -373,7 +373,7 @@
 - {rule: what has been ready once has started, file: core/rules/StartTimeout.java, find: "!p.ready() && instance.readyAt().isEmpty()", replace: "!p.ready()"}
 - {rule: a start has time until its deadline, file: core/rules/StartTimeout.java, find: ".filter(d -> !d.isAfter(s.state().now()))", replace: ""}
 - {rule: a relocation ends, file: core/owners/Relocations.java, find: "return request.until().isAfter(state.now()) && request", replace: "return request"}
-- {rule: a relocation to who is no owner does not rule, file: core/owners/Relocations.java, find: ".filter(state.declared()::lists)", replace: ""}
+- {rule: a relocation to who is no owner does not rule, file: core/owners/Relocations.java, find: ".filter(state.declared().hosts()::contains)", replace: ""}
 - {rule: no node is left for a target that cannot take over, file: core/owners/Relocations.java, find: "r.to().filter(s::ready).isPresent()", replace: "r.to().isPresent()"}
 - {rule: ready to fail over means a vote to spare, file: core/report/ReadyToFailOver.java, find: "!Quorum.without(s.state(), s.list(), n).yes()", replace: "false"}
 - {rule: ready to fail over means that somebody can follow, file: core/report/ReadyToFailOver.java, find: "if (inTheWay.isPresent()) {", replace: "if (false) {"}
@@ -648,6 +648,7 @@
 - {rule: each pair of members has its own key, file: agents/PairKeys.java, find: "name(self), name(peer)", replace: '"", ""'}
 - {rule: a pair key is exclusive only if the peer has it, file: agents/PairKeys.java, find: "hasPairKeys.test(peer)", replace: "true"}
 - {rule: a flood displaces only its own requests, file: serving/RequestBudget.java, find: "return oldest.get(heaviest);", replace: "return requests.getFirst();"}
+- {rule: failed handshakes of one source are limited, file: serving/HandshakeQuota.java, find: "fullAt.putLast(source, next);", replace: ""}
 - {rule: a new operator learns the voting config from the active node, file: agents/AgentRegistry.java, find: ".or(() -> reportedConfig(uid, record)).or(group::config)", replace: ".or(group::config)"}
 - {rule: the seal of a node that has lost its disk does not count, file: agents/AgentRegistry.java, find: "filter(state -> state.agent().member().equals(voter))", replace: "filter(_ -> true)"}
 - {rule: the seal of a lower epoch does not count, file: agents/AgentRegistry.java, find: "g -> g.sealedEpoch() >= cfg.epoch()", replace: "g -> g.sealedEpoch() > 0"}
@@ -655,7 +656,7 @@
 - {rule: no new epoch is due while most new voters do not sync, file: agents/AgentRegistry.java, find: "next.filter(cfg -> cfg.isMajority(Lists.filter(cfg.voters(), connectivity::syncedRecently)))", replace: "next"}
 - {rule: no new epoch is due while the active node does not sync, file: agents/AgentRegistry.java, find: "|| record.claim().map(Claim::node).filter(this::syncedRecently).isEmpty()", replace: ""}
 - {rule: free votes from before the lease do not isolate the active node, file: agents/AgentRegistry.java, find: "&& connectivity.syncedAfter(v, agentState.agent().member())", replace: ""}
-- {rule: a kubelet that was never heard has its time, file: core/owners/Situation.java, find: "n.standing(state.grace()).unseen() ||", replace: ""}
+- {rule: a kubelet that was never heard has its time, file: core/owners/Situation.java, find: "n.standing(state.grace()).unseen() && !n.heartbeat().missedFirstRenewal() ||", replace: ""}
 - {rule: a higher epoch does not shorten the lock, file: core/voting/Voter.java, find: "Collections.max(List.of(now.plus(lock), earlierLockEnd))", replace: "now.plus(lock)"}
 - {rule: a voter with a stale free vote syncs again, file: agents/AgentRegistry.java, find: "&& !connectivity.syncedAfter(v, state.agent().member())", replace: "&& false"}
 - {rule: no free vote is stale while the active node has no lease, file: agents/AgentRegistry.java, find: ".filter(state -> reports(uid, state.agent().member(), SyncRequest.GroupState::leaseHeld))", replace: ""}
@@ -689,6 +690,16 @@
 - {rule: who waits long before it leaves a node does so, file: core/state/GroupState.java, find: "&& !declared.failover().patient()", replace: ""}
 - {rule: an epoch that was sealed is used up, file: core/rules/ClaimReview.java, find: "if (sealed(record, claim)) {", replace: "if (false) {"}
 - {rule: a kubelet that answers has its time to stop what nobody may have halted, file: core/proof/Settlement.java, find: "!s.outlives(instance.node()) ||", replace: "true ||"}
+- {rule: only a seal of the holder itself shows that its agent lives, file: agents/AgentRegistry.java, find: "holder.filter(state -> state.sealedEpoch() >= config.epoch())", replace: "holder"}
+- {rule: a group is suspended once its lease is lost, file: core/owners/Situation.java, find: "state.surroundings().testimony().lease().held() &&", replace: ""}
+- {rule: votes are revoked only if the group allows it, file: core/rules/Revocation.java, find: "s.declared().failover().revokesVotes() &&", replace: ""}
+- {rule: votes are revoked only if that proves the stop, file: core/rules/Revocation.java, find: "&& s.guarded(node)", replace: ""}
+- {rule: votes are revoked only if the group can start elsewhere, file: core/rules/Revocation.java, find: "StartBlockers.after(s, node.name())", replace: "Optional.<Refusal>empty()"}
+- {rule: votes are not revoked while all kubelets stop, file: core/rules/Revocation.java, find: "&& renewedSince &&", replace: "&&"}
+- {rule: votes are not revoked while all kubelets return, file: core/rules/Revocation.java, find: "&& !r.since().plus(s.state().downAfter()).isAfter(s.state().now())", replace: ""}
+- {rule: revoked votes are not mistaken for a closed port, file: agents/AgentRegistry.java, find: "&& !isBeingSealed(g)", replace: ""}
+- {rule: agents of the last release cannot revoke votes, file: agents/AgentRegistry.java, find: "withoutPairKeys.isPresent() && error.isEmpty()", replace: "error.isEmpty()"}
+- {rule: a node that only votes never runs the group, file: core/owners/Succession.java, find: "if (state.declared().votesOnly(node.name())) {", replace: "if (false) {"}
 - {rule: the permit of an unlisted pod is revoked when its epoch is sealed, file: wire/Assignment.java, find: "|| epochToSeal >= previous.epoch()", replace: ""}
 - {rule: a stale assignment does not change a permit, file: wire/Assignment.java, find: "|| epoch < previous.epoch()", replace: ""}
 - {rule: a pod that ran without votes keeps running until the first lease, file: wire/Assignment.java, find: "offered.filter(p -> p.expiresAt().isPositive())", replace: "offered"}

@@ -3,6 +3,7 @@ package io.quorate.wire;
 import io.quorate.core.voting.LeaseHolder;
 import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
+import io.quorate.core.voting.VoteRequest;
 import io.quorate.core.voting.VotingConfig;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -22,7 +23,7 @@ import java.util.Set;
  *     {@code pods} without self-fencing
  * @param withdrawn whether the operator has turned votes off for this epoch, so that {@code pods} run without
  *     self-fencing
- * @param epochToSeal the epoch up to which the node is asked to seal, or 0
+ * @param epochToSeal the epoch up to which the node is asked to stop voting and to seal, or 0
  * @param settledEpochs earlier epochs whose pods are proven stopped, each with the node that ran them
  * @param pods the UIDs of the pods that the operator has admitted to this node under this epoch
  * @param pairKeys this node's key for each of its peers
@@ -97,6 +98,16 @@ public record Assignment(String groupUid, String name, String key, Map<Member, I
     }
 
     /**
+     * Turns a request for an epoch that is to be sealed into a pre-vote. The vote then becomes free one lock time later, even if its
+     * holder still reaches this node.
+     */
+    public VoteRequest restrict(VoteRequest request) {
+        return request.epoch() <= epochToSeal
+                ? new VoteRequest(request.requester(), request.epoch(), request.lock(), false)
+                : request;
+    }
+
+    /**
      * Returns the highest epoch to report to the operator. If the node is assigned an epoch that it has already
      * released, for example after the group's record was lost, it reports the next one. That forces a new epoch,
      * because the voters assume that nothing runs under the released one.
@@ -122,6 +133,17 @@ public record Assignment(String groupUid, String name, String key, Map<Member, I
                 ? holder.filter(h -> h.config().epoch() == epoch).map(LeaseHolder::runsUntil)
                 : Optional.of(config.isEmpty() ? Permit.UNLIMITED : Permit.PERMANENT).filter(_ -> !pods.isEmpty());
         return expiresAt.map(t -> new Permit(groupUid, epoch, bootId, t, false));
+    }
+
+    /**
+     * Returns a revoked permit for a frozen pod whose group has moved on, as the voters report. A node that cannot reach the operator
+     * would otherwise keep the pod, whose open connections would neither get an answer nor fail.
+     */
+    public static Optional<Permit> superseded(Permit previous, Optional<LeaseHolder> holder, Duration uptime) {
+        return holder
+                .filter(h -> h.isSuperseded(uptime) && previous.epoch() <= h.config().epoch() && previous.hasExpiry()
+                        && uptime.compareTo(previous.expiresAt()) >= 0)
+                .map(_ -> previous.asRevoked());
     }
 
     /**

@@ -53,13 +53,24 @@ public record SyncRequest(long number, String address, int port, @JsonProperty("
      *     the agent's version does not report it
      * @param revokedPods the UIDs of the assigned pods that the agent never lets run again. The key is omitted if there
      *     are none
+     * @param thaws how often a frozen pod of the group has resumed since the agent started; null if none has
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record GroupState(String uid, String name, long epoch, @JsonProperty("licence") VotingConfigJson configJson,
             @JsonProperty("held") boolean leaseHeld, @JsonProperty("guards") Set<String> guardedPods,
             @JsonProperty("loose") Set<String> unguardedPods, @JsonProperty("vote") String votedFor,
             @JsonProperty("sealed") long sealedEpoch, @JsonProperty("reaches") Boolean majorityReachable,
-            @JsonProperty("revoked") @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> revokedPods) {
+            @JsonProperty("revoked") @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> revokedPods,
+            @JsonInclude(JsonInclude.Include.NON_NULL) Integer thaws) {
+
+        /** Creates the state of a group whose pods were never frozen. */
+        public GroupState(String uid, String name, long epoch, VotingConfigJson configJson, boolean leaseHeld,
+                Set<String> guardedPods,
+                Set<String> unguardedPods, String votedFor, long sealedEpoch, Boolean majorityReachable,
+                Set<String> revokedPods) {
+            this(uid, name, epoch, configJson, leaseHeld, guardedPods, unguardedPods, votedFor, sealedEpoch,
+                    majorityReachable, revokedPods, null);
+        }
 
         public GroupState {
             revokedPods = Objects.requireNonNullElse(revokedPods, Set.of());

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -35,6 +36,8 @@ public final class PodFreezer {
     private final Map<String, Cgroup> cgroups = new HashMap<>();
     /** The pods that this instance has frozen, so that each freeze is logged once. */
     private final Set<String> frozenPods = new HashSet<>();
+    /** How often this instance has thawed a pod, by group UID. */
+    private final Map<String, Integer> thaws = new ConcurrentHashMap<>();
     /** The permits as last read, by pod UID. */
     private Map<String, Optional<Permit>> permits = Map.of();
     private Duration lastRefresh = Duration.ZERO;
@@ -131,11 +134,17 @@ public final class PodFreezer {
         forEachCgroup((podUid, cgroup) -> {
             if ((checkAll || frozenPods.contains(podUid)) && hasValidPermit(podUid) && cgroup.isFreezeRequested()) {
                 cgroup.thaw();
+                permits.get(podUid).ifPresent(permit -> thaws.merge(permit.groupUid(), 1, Integer::sum));
                 warnings.accept("Thawed the cgroup of pod " + podUid + " because its permit is valid again");
             }
             // Check again after a thaw: this process may have been paused between the check above and the thaw.
             enforce(podUid, cgroup);
         });
+    }
+
+    /** Returns how often a frozen pod of the group has resumed, or empty if none has. Any thread may call this. */
+    public Optional<Integer> thaws(String groupUid) {
+        return Optional.ofNullable(thaws.get(groupUid));
     }
 
     private void enforce(String podUid, Cgroup cgroup) throws IOException {

@@ -111,6 +111,11 @@ public final class PodSupervisor implements StartGate {
         freezer.reconcile(permits.readAll());
     }
 
+    /** See {@link PodFreezer#thaws}. */
+    public Optional<Integer> thaws(String groupUid) {
+        return freezer.thaws(groupUid);
+    }
+
     /** An admitted pod whose permit is not revoked. Its cgroup may be frozen. */
     public record StartedPod(String uid, Permit permit) {}
 
@@ -178,8 +183,9 @@ public final class PodSupervisor implements StartGate {
 
     /** Empty if the current permit stays as it is. */
     private Optional<Permit> nextPermit(String podUid, Permit permit) {
-        return voting.assignment(permit.groupUid())
-                .flatMap(a -> a.nextPermit(podUid, permit, groupPermit(a), uptime.get()));
+        return Assignment.superseded(permit, voting.leaseHolder(permit.groupUid()), uptime.get())
+                .or(() -> voting.assignment(permit.groupUid())
+                        .flatMap(a -> a.nextPermit(podUid, permit, groupPermit(a), uptime.get())));
     }
 
     /** Returns the permit that the group's pods get now, or empty if the group is not assigned to run on this node. */

@@ -5,9 +5,9 @@ import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VoteRequest;
 import io.quorate.core.voting.VotingConfig;
 import io.quorate.core.voting.VotingParticipant;
+import io.quorate.wire.Assignment;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
@@ -114,20 +114,20 @@ final class GroupVoter {
     /**
      * Decides on a vote request and persists the vote.
      *
-     * @param settledEpochs the earlier epochs whose instances are proven stopped, with their nodes
      * @return the response, or empty if a previous write is still in progress
      * @throws IOException if the vote cannot be persisted; the caller must not respond
      */
-    Optional<VoteMessage.Response> respond(Member requester, VoteMessage.Request request,
-            Map<Long, String> settledEpochs)
+    Optional<VoteMessage.Response> respond(Member requester, VoteMessage.Request request, Assignment assignment)
             throws IOException {
         if (!writeLock.tryLock()) {
             return Optional.empty();
         }
         try {
             var decision = participant().respond(
-                    new VoteRequest(requester, request.epoch(), request.lock(), request.wantsVote()), uptime.get(),
-                    settledEpochs);
+                    assignment
+                            .restrict(new VoteRequest(requester, request.epoch(), request.lock(), request.wantsVote())),
+                    uptime.get(),
+                    assignment.settledEpochs());
             persistAndApply(p -> p.withVoter(decision.next()));
             return Optional.of(new VoteMessage.Response(groupUid, request.requestId(), decision.next().highestEpoch(),
                     decision.granted()));

@@ -351,8 +351,10 @@ public final class VotingService implements AutoCloseable {
         var voter = voter(message.groupUid());
         try {
             return switch (message) {
-                case VoteMessage.Request request -> voter.respond(sender, request,
-                        assignment(message.groupUid()).map(Assignment::settledEpochs).orElse(Map.of()));
+                case VoteMessage.Request request -> {
+                    var assignment = assignments.get(message.groupUid());
+                    yield assignment == null ? Optional.empty() : voter.respond(sender, request, assignment);
+                }
                 case VoteMessage.Release release -> {
                     voter.onRelease(sender, release);
                     yield Optional.empty();

@@ -7,12 +7,15 @@ import io.quorate.core.voting.LeaseHolder;
 import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
+import io.quorate.wire.Assignment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +51,9 @@ class GroupVoterTest {
 
     private boolean grants(Member requester, long epoch) throws IOException {
         return voter
-                .respond(requester, new VoteMessage.Request(GROUP, 1, epoch, Duration.ofSeconds(10), true), Map.of())
+                .respond(requester, new VoteMessage.Request(GROUP, 1, epoch, Duration.ofSeconds(10), true),
+                        new Assignment(GROUP, "shop/db", "key", Map.of(), epoch, Optional.empty(), false, 0, Map.of(),
+                                Set.of()))
                 .orElseThrow().granted();
     }
 

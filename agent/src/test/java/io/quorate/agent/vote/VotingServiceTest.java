@@ -119,6 +119,27 @@ class VotingServiceTest {
     }
 
     @Test
+    void a_vote_that_is_to_be_sealed_is_not_renewed_but_keeps_its_lock() throws IOException {
+        var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (var channel = DatagramChannel.open().bind(loopback);
+                var service = new VotingService(VoterStateStore.open(dir, "w1"), now::get, loopback)) {
+            var peers = Map.of(REQUESTER, (InetSocketAddress) channel.getLocalAddress());
+            service.assign(new Assignment(GROUP, NAME, KEY, peers, 1, Optional.empty(), false, 0, Map.of(), Set.of()));
+            var nonce = exchange(channel, service, request(0)).nonce();
+            assertThat(isGranted(exchange(channel, service, request(nonce)))).isTrue();
+
+            service.assign(new Assignment(GROUP, NAME, KEY, peers, 1, Optional.empty(), false, 1, Map.of(), Set.of()));
+            assertThat(isGranted(exchange(channel, service, request(nonce)))).isFalse();
+            service.sealEpochs();
+            assertThat(service.sealedEpoch(GROUP)).as("while the last grant lasts").isZero();
+
+            now.set(now.get().plusSeconds(10));
+            service.sealEpochs();
+            assertThat(service.sealedEpoch(GROUP)).isEqualTo(1);
+        }
+    }
+
+    @Test
     void an_assignment_with_an_older_epoch_is_ignored() throws IOException {
         var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var service = new VotingService(VoterStateStore.open(dir, "w1"), now::get, loopback)) {

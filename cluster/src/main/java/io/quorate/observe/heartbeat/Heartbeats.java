@@ -261,7 +261,10 @@ public final class Heartbeats {
         var silence = Duration.ofNanos(Math.max(0, beat.readAt() - Math.max(sightedSince, beat.seenAt())));
         var slack = slack(beat);
         if (!proven(beat)) {
-            return unproven(silence.minus(delay).minus(slack));
+            // After an outage, a kubelet retries within 7 s, however short its interval is. It adds up to 4 % of jitter.
+            var interval = Math.max(beat.interval(), USUAL.toNanos());
+            return new Heartbeat.Unproven(unproven(silence.minus(delay).minus(slack)).silence(),
+                    silence.toNanos() > interval + interval / 10);
         }
         var down = silence.compareTo(down(beat)) >= 0;
         if (down) {

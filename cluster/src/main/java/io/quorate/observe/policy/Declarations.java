@@ -10,10 +10,12 @@ import io.quorate.api.v1alpha1.FailoverSpec;
 import io.quorate.api.v1alpha1.FencingSpec;
 import io.quorate.api.v1alpha1.NeighbourSpec;
 import io.quorate.api.v1alpha1.ObjectivesSpec;
+import io.quorate.api.v1alpha1.OnKubeletFailure;
 import io.quorate.api.v1alpha1.OnLoss;
 import io.quorate.api.v1alpha1.QuorumRule;
 import io.quorate.api.v1alpha1.QuorumSpec;
 import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.api.v1alpha1.ResourceGroupSpec;
 import io.quorate.api.v1alpha1.ResourceSpec;
 import io.quorate.api.v1alpha1.RunPolicy;
 import io.quorate.api.v1alpha1.StartupKind;
@@ -38,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads what a group declares. What is not said is as the schema's defaults say, also for objects from before them. */
 public final class Declarations {
@@ -50,7 +53,7 @@ public final class Declarations {
     public static Declaration of(ResourceGroup group) {
         var meta = group.getMetadata();
         var spec = group.getSpec();
-        return new Declaration(meta.getNamespace(), meta.getName(), meta.getUid(), spec.nodes(), run(spec.run()),
+        return new Declaration(meta.getNamespace(), meta.getName(), meta.getUid(), owners(spec), run(spec.run()),
                 Optional.ofNullable(spec.priority()).orElse(0),
                 quorum(Optional.ofNullable(spec.quorum())), startup(Optional.ofNullable(spec.startup())),
                 failover(Optional.ofNullable(spec.failover())), failback(Optional.ofNullable(spec.failback())),
@@ -58,6 +61,15 @@ public final class Declarations {
                 constraints(meta.getNamespace(), Optional.ofNullable(spec.constraints())),
                 Optional.ofNullable(spec.objectives()).map(ObjectivesSpec::recovery).map(Durations::parse),
                 meta.getDeletionTimestamp() != null);
+    }
+
+    /** Returns the nodes that may run the group, followed by those that only vote. */
+    public static List<String> owners(ResourceGroupSpec spec) {
+        return Stream.concat(spec.nodes().stream(), voters(Optional.ofNullable(spec.quorum())).stream()).toList();
+    }
+
+    private static List<String> voters(Optional<QuorumSpec> spec) {
+        return spec.map(QuorumSpec::voters).orElse(List.of());
     }
 
     private static Declaration.Run run(RunPolicy run) {
@@ -80,7 +92,7 @@ public final class Declarations {
                 switch (spec.map(QuorumSpec::onLoss).orElse(OnLoss.Suspend)) {
                     case Suspend -> QuorumPolicy.OnLoss.SUSPEND;
                     case Freeze -> QuorumPolicy.OnLoss.FREEZE;
-                });
+                }, voters(spec));
     }
 
     private static StartupPolicy startup(Optional<StartupSpec> spec) {
@@ -98,7 +110,9 @@ public final class Declarations {
             case Never -> FailoverPolicy.Kind.NEVER;
         }, span(spec.map(FailoverSpec::gracePeriod), Duration.ZERO),
                 spec.map(FailoverSpec::notReadyFor).map(Durations::parse),
-                spec.map(FailoverSpec::applicationFailures).map(Declarations::limit));
+                spec.map(FailoverSpec::applicationFailures).map(Declarations::limit),
+                spec.map(FailoverSpec::onKubeletFailure)
+                        .orElse(OnKubeletFailure.RevokeVotes) == OnKubeletFailure.RevokeVotes);
     }
 
     private static FailureLimit limit(ApplicationFailuresSpec spec) {

@@ -62,6 +62,11 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
         return cache.freshness().nodes();
     }
 
+    /** Lists the nodes that run an API server or etcd. Always served from the informer cache. */
+    public List<Node> cachedControlPlaneNodes() {
+        return informers().controlPlaneNodes();
+    }
+
     /** Lists the workloads whose pod template names the group. Always served from the informer cache. */
     public List<HasMetadata> cachedWorkloads(String namespace, String group) {
         return informers().workloads(namespace, group);

@@ -272,6 +272,21 @@ class HeartbeatsTest {
         assertThat(look("w1")).isEqualTo(heard(0));
     }
 
+    @Test
+    void after_an_outage_a_node_has_missed_its_first_renewal_only_after_a_whole_interval() {
+        proven("w1");
+        inContact(5);
+        away(8);
+
+        inContact(10);
+        look("w1");
+        assertThat(heartbeats.of("w1").missedFirstRenewal()).isFalse();
+        inContact(2);
+        assertThat(heartbeats.of("w1").missedFirstRenewal()).as("before the Lease is read again").isFalse();
+        look("w1");
+        assertThat(heartbeats.of("w1").missedFirstRenewal()).isTrue();
+    }
+
     /** It was cut off as we were, and tries again in its own time. */
     @Test
     void a_node_not_heard_of_since_an_outage_is_watched_only_from_a_while_later() {
@@ -744,7 +759,9 @@ class HeartbeatsTest {
         } else {
             heartbeats.missing(node, asked);
         }
-        return heartbeats.of(node);
+        // One test covers whether an unproven node has missed its first renewal.
+        var heartbeat = heartbeats.of(node);
+        return heartbeat instanceof Heartbeat.Unproven ? new Heartbeat.Unproven(heartbeat.silence()) : heartbeat;
     }
 
     private Duration notReadyFor(boolean ready) { return heartbeats.notReadyFor("w1", ready, heartbeats.asking()); }

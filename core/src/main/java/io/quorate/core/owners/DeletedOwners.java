@@ -39,9 +39,10 @@ public final class DeletedOwners {
         var deleted = deletedOwners(s);
         return deleted.isEmpty()
                 ? Optional.empty()
-                : Optional.of("spec.nodes lists " + String.join(" and ", deleted) + (deleted.size() == 1
-                        ? ", which does not exist. Replace it with an existing node."
-                        : ", which do not exist. Replace them with existing nodes."));
+                : Optional.of((Lists.any(deleted, s.declared()::votesOnly) ? "The spec lists " : "spec.nodes lists ")
+                        + String.join(" and ", deleted) + (deleted.size() == 1
+                                ? ", which does not exist. Replace it with an existing node."
+                                : ", which do not exist. Replace them with existing nodes."));
     }
 
     /**
@@ -56,9 +57,17 @@ public final class DeletedOwners {
         return deleted.isEmpty() || !Quorum.of(s.state(), s.declared().nodes(), n -> !deleted.contains(n)).no()
                 ? Optional.empty()
                 : remedy(s).map(r -> r + " Run `kubectl -n " + s.declared().namespace() + " patch rg "
-                        + s.declared().name() + " --type=merge -p '{\"spec\":{\"nodes\":["
-                        + s.declared().nodes().stream().map(n -> "\"" + (deleted.contains(n) ? "NODE" : n) + "\"")
-                                .collect(Collectors.joining(","))
-                        + "]}}'` with a node name in place of each NODE.");
+                        + s.declared().name() + " --type=merge -p '{\"spec\":{\"nodes\":"
+                        + placeholders(s.declared().hosts(), deleted)
+                        + (s.declared().quorum().voters().isEmpty()
+                                ? ""
+                                : ",\"quorum\":{\"voters\":" + placeholders(s.declared().quorum().voters(), deleted)
+                                        + "}")
+                        + "}}'` with a node name in place of each NODE.");
+    }
+
+    private static String placeholders(List<String> nodes, List<String> deleted) {
+        return nodes.stream().map(n -> "\"" + (deleted.contains(n) ? "NODE" : n) + "\"")
+                .collect(Collectors.joining(",", "[", "]"));
     }
 }

@@ -85,7 +85,7 @@ public record Quorum(QuorumPolicy.Rule rule, int online, int of, int needed, Ver
     }
 
     /** The same if these were online, and no others. */
-    static Quorum of(GroupState state, List<String> owners, Predicate<String> voting) {
+    public static Quorum of(GroupState state, List<String> owners, Predicate<String> voting) {
         var online = new TreeSet<String>();
         owners.stream().filter(voting).forEach(online::add);
         return of(state, owners, online, online, List.of());
@@ -125,6 +125,11 @@ public record Quorum(QuorumPolicy.Rule rule, int online, int of, int needed, Ver
         var verdict = now.yes() ? Verdict.YES : open ? Verdict.OPEN : Verdict.NO;
         return new Quorum(QuorumPolicy.Rule.SUFFICIENT_RESOURCES, online.size(), owners.size(), 0, verdict, missing,
                 now.reason());
+    }
+
+    /** Returns the same count with the verdict {@link Verdict#OPEN}. */
+    Quorum undecided() {
+        return new Quorum(rule, online, of, needed, Verdict.OPEN, missing, detail);
     }
 
     public boolean yes() { return verdict == Verdict.YES; }

@@ -25,7 +25,7 @@ public final class Relocations {
 
     private static boolean possible(GroupState state, Relocation request) {
         return request.until().isAfter(state.now())
-                && request.to().or(request::awayFrom).filter(state.declared()::lists).isPresent();
+                && request.to().or(request::awayFrom).filter(state.declared().hosts()::contains).isPresent();
     }
 
     static boolean target(GroupState state, String node) {

@@ -70,9 +70,30 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
         var committed = state.committed();
         var list = committed.isEmpty() ? state.declared().nodes() : committed;
         var owners = Succession.of(state, record, list);
-        return new Situation(state, record, recorded, list, Quorum.of(state, list), owners,
+        return new Situation(state, record, recorded, list, quorum(state, record, list), owners,
                 Succession.choice(state, record, owners), floor(state), List.copyOf(ungated), List.copyOf(unknowns),
                 List.copyOf(candidates));
+    }
+
+    /** Kubelets that have failed do not suspend a group for which the agents still vote. */
+    private static Quorum quorum(GroupState state, GroupRecord record, List<String> list) {
+        var byHeartbeats = Quorum.of(state, list);
+        return byHeartbeats.no() && holdsVotes(state, record) ? byHeartbeats.undecided() : byHeartbeats;
+    }
+
+    /** Returns whether the group runs under a valid quorum lease, which ends by itself once a majority is really lost. */
+    public boolean holdsVotes() {
+        return holdsVotes(state, record);
+    }
+
+    private static boolean holdsVotes(GroupState state, GroupRecord record) {
+        return state.surroundings().testimony().lease().held() && record.held().isPresent()
+                && record.mandate().filter(voting -> Lists.any(record.unsettled(), voting::guards)).isPresent();
+    }
+
+    /** Returns whether the node is an owner that may run the group. */
+    public boolean mayRun(String node) {
+        return list.contains(node) && !declared().votesOnly(node);
     }
 
     /** Pods at the gate that a record which is lost may have let through: they are held, and this one does not know them. */
@@ -268,8 +289,9 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
     public boolean outlives(String node) {
         var voteless = state.surroundings().testimony().votesFreeFor();
         var since = voteless.isZero() ? state.downAfter() : voteless.minus(SLACK);
-        // Of one that was never heard, or fell silent with most others, nobody knows.
-        return node(node).filter(n -> n.standing(state.grace()).unseen() || n.heartbeat().renewedWithin(since)
+        // A kubelet that the operator could not observe gets the time for one renewal.
+        return node(node).filter(n -> n.standing(state.grace()).unseen() && !n.heartbeat().missedFirstRenewal()
+                || n.heartbeat().renewedWithin(since)
                 || n.heartbeat().slow() && n.heartbeat().heardWithin(state.downAfter())).isPresent();
     }
 

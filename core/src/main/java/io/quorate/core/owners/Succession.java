@@ -56,6 +56,10 @@ public final class Succession {
                     : Refusal.on(node.name(), "Claimed", deaf(state, node).orElseGet(() -> slow(node))));
             return new Owner(node.name(), true, Owner.TakeOver.ACTIVE, bar.reason(), bar.message());
         }
+        if (state.declared().votesOnly(node.name())) {
+            return impossible(node, true, Refusal.on(node.name(), "VotesOnly",
+                    "Node " + node.name() + " is in spec.quorum.voters, so it never runs the group."));
+        }
         return bar(state, record, node, asked).map(b -> impossible(node, true, b))
                 .or(() -> FlappingBackoff.of(state, node.name(), "").map(f -> new Owner(node.name(), true,
                         Owner.TakeOver.READY, f.reason(), f.message())))
@@ -157,7 +161,7 @@ public final class Succession {
     private static Optional<Refusal> stays(GroupState state, GroupRecord record, ObservedNode node) {
         var last = record.claim().map(Claim::node);
         return state.declared().failover().kind() == FailoverPolicy.Kind.NEVER && !Startup.next(record)
-                && last.filter(state.declared()::lists).filter(n -> !n.equals(node.name())).isPresent()
+                && last.filter(state.declared().hosts()::contains).filter(n -> !n.equals(node.name())).isPresent()
                 && !Relocations.target(state, node.name())
                         ? Optional
                                 .of(Refusal.on(node.name(), "FailoverNever",

@@ -84,7 +84,7 @@ public final class Unsatisfiable {
     }
 
     private static Set<String> common(GroupState state, Set<String> groups) {
-        var common = new HashSet<>(state.declared().nodes());
+        var common = new HashSet<>(state.declared().hosts());
         groups.stream().map(state.surroundings()::other).filter(Other::exists)
                 .forEach(o -> common.retainAll(o.nodes()));
         return common;

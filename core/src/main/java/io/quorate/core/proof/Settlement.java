@@ -108,9 +108,10 @@ public final class Settlement {
         if (!pod.map(ObservedPod::deleted).orElse(true)) {
             return instance;
         }
-        // A kubelet that lives stops it in its time, should nobody have halted it.
-        if (s.halted(instance) && (!s.outlives(instance.node())
-                || Fencing.deadline(s, instance).filter(t -> t.isAfter(s.state().now())).isEmpty())) {
+        // A live kubelet gets its time to stop the pod, in case agent and guard are both dead. An agent that has sealed is not.
+        if (s.halted(instance)
+                && (s.state().surroundings().testimony().lease().sealedByHolder() || !s.outlives(instance.node())
+                        || Fencing.deadline(s, instance).filter(t -> t.isAfter(s.state().now())).isEmpty())) {
             return instance.stopped(proof(s, Evidence.Kind.SelfFenced, ""));
         }
         return node.map(n -> ofNode(s, instance, pod, n)).orElse(instance);

@@ -19,6 +19,7 @@ import io.quorate.core.rules.ClaimReview;
 import io.quorate.core.rules.Failback;
 import io.quorate.core.rules.Failover;
 import io.quorate.core.rules.OwnerChange;
+import io.quorate.core.rules.Revocation;
 import io.quorate.core.rules.StartBlockers;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.spec.QuorumPolicy;
@@ -69,9 +70,12 @@ final class Conditions {
                 .orElse("");
         return switch (quorum.verdict()) {
             case YES -> new Condition("Quorate", Answer.TRUE, quorum.rule().title(), quorum.words() + pending);
-            case NO -> new Condition("Quorate", Answer.FALSE, "VotesMissing", quorum.words() + pending);
+            case NO -> new Condition("Quorate", Answer.FALSE, "VotesMissing",
+                    quorum.words() + pending + ReadyToFailOver.twoNodes(s));
             case OPEN -> new Condition("Quorate", Answer.UNKNOWN, undecided(),
-                    quorum.words() + " Nothing is started or stopped until it is clear whether the group has quorum.");
+                    quorum.words() + (s.holdsVotes()
+                            ? " The instance keeps running because the agents still vote for it, but it cannot restart or move."
+                            : " Nothing is started or stopped until it is clear whether the group has quorum."));
         };
     }
 
@@ -105,12 +109,24 @@ final class Conditions {
                             Failover.refusal(s).filter(r -> !r.reason().equals("EvidenceMissing"))
                                     .map(Refusal::message).orElse("")));
         }
-        return gravest().map(this::underWay).orElseGet(() -> new Condition("Active", Answer.TRUE, "InstancesReady",
+        return gravest().map(this::underWay).or(() -> onUnreadyNode(held.get().node())).orElseGet(() -> new Condition(
+                "Active", Answer.TRUE, "InstancesReady",
                 podNames() + (shown.size() > 1 ? " are ready on " : " is ready on ") + held.get().node() + "."
                         + Failover.refusal(s)
                                 .or(() -> ClaimReview.urgent(s) ? ClaimReview.refusal(s) : Optional.empty())
                                 .or(() -> Failback.waits(s)).map(r -> " " + r.what() + " is on hold. " + r.message())
                                 .orElse("")));
+    }
+
+    /** A kubelet that has lost its container runtime no longer updates the status of its pods. */
+    private Optional<Condition> onUnreadyNode(String node) {
+        var health = s.state().standing(node);
+        return health.heard() && health != NodeHealth.ONLINE
+                ? Optional.of(new Condition("Active", Answer.UNKNOWN, "NodeNotReady",
+                        Sentences.join(health.describe(node),
+                                "The status of " + podNames() + " may be out of date.", paused(),
+                                Failover.refusal(s).map(r -> r.what() + " is on hold. " + r.message()).orElse(""))))
+                : Optional.empty();
     }
 
     /** A plain loop: every plan of a healthy group builds this text. */
@@ -263,15 +279,16 @@ final class Conditions {
                         : "";
     }
 
-    /** A node that is not Ready and is heard of is left only where a fence can prove the stop. */
+    /** A node that is not Ready but sends heartbeats is left only if a fence or a revocation can prove the stop. */
     private String lame(String node) {
         var sight = s.state().node(node);
         if (s.state().standing(node) != NodeHealth.NOT_READY) {
             return "";
         }
-        return "Node " + node + " is not Ready" + (sight.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced)
-                ? Failover.refusal(s).map(r -> ", but the group cannot leave it. " + r.message()).orElse(".")
-                : Failover.unfenced(sight));
+        return "Node " + node + " is not Ready"
+                + (sight.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced) || Revocation.applies(s, sight)
+                        ? Failover.refusal(s).map(r -> ", but the group cannot leave it. " + r.message()).orElse(".")
+                        : Failover.unfenced(sight));
     }
 
     private boolean notOpened(Shown resource) {

@@ -11,8 +11,10 @@ import io.quorate.core.report.Report.Answer;
 import io.quorate.core.report.Report.Condition;
 import io.quorate.core.rules.NextPod;
 import io.quorate.core.rules.OwnerChange;
+import io.quorate.core.rules.Revocation;
 import io.quorate.core.rules.StartBlockers;
 import io.quorate.core.spec.Declaration;
+import io.quorate.core.spec.QuorumPolicy;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.step.Refusal;
 import io.quorate.core.voting.VotingConfig;
@@ -50,7 +52,12 @@ final class ReadyToFailOver {
         if (!fatal.isEmpty()) {
             return new Condition(TYPE, Answer.FALSE, "NoMargin",
                     "The group would lose quorum if " + String.join(" or ", fatal) + " failed."
-                            + DeletedOwners.remedy(s).map(r -> " " + r).orElse(""));
+                            + DeletedOwners.remedy(s).map(r -> " " + r).orElse("") + twoNodes(s));
+        }
+        if (s.state().surroundings().vitalToControlPlane().contains(active.get())) {
+            return new Condition(TYPE, Answer.FALSE, "ControlPlaneAtRisk", "If " + active.get()
+                    + " failed, the API server would fail with it, and nothing could start elsewhere. Run the group on another node,"
+                    + " or give the control plane three nodes.");
         }
         var then = s.without(active.get());
         var inTheWay = StartBlockers.afterwards(then);
@@ -66,9 +73,32 @@ final class ReadyToFailOver {
         return proof(s, node).map(p -> new Condition(TYPE, Answer.TRUE, "SuccessorReady",
                 "If " + node.name() + " fails, the group starts on " + then.successor().orElse("") + " once "
                         + node.name() + p + "."))
+                .or(() -> awaitsAgent(s)
+                        ? Optional.of(new Condition(TYPE, Answer.UNKNOWN, "Starting",
+                                "The agent on " + node.name()
+                                        + " has not reported yet whether it can self-fence the group's pods."))
+                        : Optional.empty())
                 .orElseGet(() -> new Condition(TYPE, Answer.FALSE, "NoFencing", "If " + active.get()
                         + " failed, an administrator would have to confirm that it is powered off. "
                         + remedy(node.fencer()) + votes(s)));
+    }
+
+    /** The agent reports a pod, as guarded or not, only after the kubelet has mounted its volume. */
+    private static boolean awaitsAgent(Situation s) {
+        var agents = s.state().surroundings().testimony();
+        return agents.allAgentsAvailable() && agents.podHasAgentVolume() && agents.unguardedPods().isEmpty()
+                && !s.record().withoutVotes()
+                && s.list().size() >= VotingConfig.MIN_VOTERS
+                && Lists.any(s.record().unsettled(),
+                        i -> s.record().mandate().filter(voting -> voting.guards(i)).isEmpty());
+    }
+
+    /** Returns the remedies for a group that needs both of its two nodes, or an empty text for any other group. */
+    static String twoNodes(Situation s) {
+        return s.list().size() == 2 && s.quorum().rule() == QuorumPolicy.Rule.MAJORITY && s.quorum().of() == 2
+                ? " A group of two nodes needs both. Add a third node to spec.nodes or spec.quorum.voters, or set"
+                        + " spec.quorum.witness to ControlPlane, or spec.quorum.rule to AtLeastOne."
+                : "";
     }
 
     private static Condition blocked(Situation then, String active, Refusal refusal) {
@@ -114,7 +144,7 @@ final class ReadyToFailOver {
                     + " nodes, and check that the agents run the same version.";
         }
         if (s.list().size() < VotingConfig.MIN_VOTERS) {
-            return " Or add a third node to spec.nodes, so that the agents can prove the stop.";
+            return " Or add a third node to spec.nodes or spec.quorum.voters, so that the agents can prove the stop.";
         }
         return testimony.podHasAgentVolume()
                 ? ""
@@ -124,6 +154,10 @@ final class ReadyToFailOver {
 
     /** What would prove by itself that all has stopped there, if nothing were heard of the node any more. */
     private static Optional<String> proof(Situation s, ObservedNode node) {
+        if (Revocation.isAvailable(s, node)) {
+            return Optional
+                    .of(" has lost its votes. The other nodes also stop voting for it if only its kubelet fails");
+        }
         var without = withoutVotes(s, node);
         return s.guarded(node)
                 ? Optional.of(" has lost its votes. If the node only loses its connection"

@@ -34,6 +34,11 @@ public final class RelocationAnswers {
                     "Node " + node + " is not an owner of the group. The owners are "
                             + String.join(", ", s.declared().nodes()) + ".");
         }
+        if (s.declared().votesOnly(node)) {
+            return new Report.Asked(request.name(), Relocations.Phase.REFUSED, "Node " + node
+                    + " is in spec.quorum.voters, so it never runs the group. Name one of "
+                    + String.join(", ", s.declared().hosts()) + ".");
+        }
         if (!request.until().isAfter(s.state().now())) {
             return request.moved()
                     ? new Report.Asked(request.name(), Relocations.Phase.COMPLETED,

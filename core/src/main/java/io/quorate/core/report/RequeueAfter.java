@@ -10,12 +10,14 @@ import io.quorate.core.record.Lists;
 import io.quorate.core.record.Workload;
 import io.quorate.core.rules.ClaimReview;
 import io.quorate.core.rules.Failback;
+import io.quorate.core.rules.Revocation;
 import io.quorate.core.rules.StartTimeout;
 import io.quorate.core.rules.Stopping;
 import io.quorate.core.rules.Unready;
 import io.quorate.core.rules.WorkloadFailure;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.Heartbeat;
+import io.quorate.core.state.NodeHealth;
 import io.quorate.core.state.Recorded;
 import io.quorate.core.step.Refusal;
 import java.time.Duration;
@@ -36,6 +38,9 @@ public final class RequeueAfter {
 
     /** Other pods, which use the capacity that a group would move to, are not watched either. */
     private static final Duration FOR_ROOM = Duration.ofMinutes(1);
+
+    /** A failover waits for at most one Lease renewal in this way. */
+    private static final Duration FOR_HEARTBEATS = Duration.ofSeconds(1);
 
     private final Situation s;
     private Optional<Duration> soonest = Optional.empty();
@@ -62,6 +67,13 @@ public final class RequeueAfter {
         if (again.wantsRoom(report, refusals)) {
             again.in(FOR_ROOM);
         }
+        if (Revocation.needsPolling(s) || again.awaitsFirstRenewal()) {
+            again.in(FOR_HEARTBEATS);
+        }
+        // No event tells when all agents stop syncing.
+        if (!s.quorum().yes() && s.holdsVotes()) {
+            again.in(WAITING);
+        }
         if (again.waits(report) || ClaimReview.urgent(s) || Stopping.lingers(s)) {
             again.in(WAITING);
             s.record().unsettled().forEach(i -> WorkloadFailure.refused(s, i).ifPresent(again::at));
@@ -74,6 +86,14 @@ public final class RequeueAfter {
         return Lists.any(s.owners(), o -> o.reason().equals(Capacity.NO_ROOM)) && (Failback.wantsRoom(s)
                 || Lists.any(report.asked(), a -> a.phase() == Relocations.Phase.WAITING)
                 || Lists.any(refusals, r -> r.reason().equals("NoEligibleOwner")));
+    }
+
+    /** Returns whether a seal becomes evidence once the node has missed a renewal. */
+    private boolean awaitsFirstRenewal() {
+        return Lists.any(s.record().unsettled(), i -> s.halted(i) && s.node(i.node())
+                .filter(n -> n.standing(s.state().grace()) == NodeHealth.UNPROVEN
+                        && !n.heartbeat().missedFirstRenewal())
+                .isPresent());
     }
 
     private void in(Duration time) {

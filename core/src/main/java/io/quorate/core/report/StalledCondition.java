@@ -19,6 +19,7 @@ import io.quorate.core.report.Report.Doubt;
 import io.quorate.core.rules.Failover;
 import io.quorate.core.rules.NextPod;
 import io.quorate.core.rules.OwnerChange;
+import io.quorate.core.rules.Revocation;
 import io.quorate.core.rules.StartBlockers;
 import io.quorate.core.rules.Stopping;
 import io.quorate.core.rules.WorkloadFailure;
@@ -120,7 +121,7 @@ final class StalledCondition {
     private static boolean misplaced(Situation s) {
         var unsettled = s.record().unsettled();
         return Lists.any(unsettled, i -> i.ungated() && s.pod(i).filter(p -> !p.deleted()).isPresent()
-                && (!i.node().isEmpty() && !s.list().contains(i.node())
+                && (!i.node().isEmpty() && !s.mayRun(i.node())
                         || unsettled.stream().anyMatch(o -> !o.equals(i) && (!o.ungated() || !o.node().equals(i.node())
                                 || o.resource().equals(i.resource())))
                         || s.pod(i).filter(ObservedPod::terminal).isPresent()));
@@ -183,6 +184,7 @@ final class StalledCondition {
                         f -> f.state() == ObservedFence.State.FAILED || f.state() == ObservedFence.State.CONTRADICTED);
         var asked = node.fencer() == ObservedNode.Fencer.PERSON;
         return s.declaredOff(node) || s.lost(node.name()) && s.provable(node) && !failed && !asked
+                || Revocation.applies(s, node) && Revocation.obstacle(s, node).filter(Refusal::lasting).isEmpty()
                 || s.agentAloneIsLost(node) && !Fencing.overdue(s, instance)
                 || node.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced) && !failed && !asked
                         && Fencing.needed(s, instance);
@@ -216,7 +218,7 @@ final class StalledCondition {
                 || s.record().held().isPresent() || !s.record().unsettled().isEmpty()) {
             return Optional.empty();
         }
-        var there = Lists.filter(s.owners(), o -> s.online(o.node()));
+        var there = onlineHosts(s);
         return !there.isEmpty()
                 && !Lists.any(there, o -> o.takeOver() != Owner.TakeOver.IMPOSSIBLE
                         || !o.reason().equals(Succession.NOT_SCHEDULABLE))
@@ -236,7 +238,7 @@ final class StalledCondition {
         if (s.declared().run() != Declaration.Run.ALWAYS || s.declared().deleting()) {
             return Optional.empty();
         }
-        var there = Lists.filter(s.owners(), o -> s.online(o.node()));
+        var there = onlineHosts(s);
         var failed = FailureBackoff.lately(s.record());
         // Where it could not be tried anywhere else, room may be all that is missing.
         var tried = Lists.any(there, o -> o.reason().equals(AVOIDED));
@@ -256,6 +258,10 @@ final class StalledCondition {
                         + " Check the pod's logs and events, and fix the cause. Then create a"
                         + " Relocation with spec.to to start on a node immediately.")
                 : Optional.empty();
+    }
+
+    private static List<Owner> onlineHosts(Situation s) {
+        return Lists.filter(s.owners(), o -> s.mayRun(o.node()) && s.online(o.node()));
     }
 
     private static Optional<Refusal> refuse(String reason, String message) {

@@ -22,7 +22,7 @@ final class Adoption {
         var single = unsettled.stream().map(Instance::resource).distinct().count() == unsettled.size();
         var sound = unsettled.stream().allMatch(i -> i.ungated()
                 && s.pod(i).filter(p -> !p.deleted() && !p.terminal()).isPresent());
-        return nodes.size() == 1 && single && sound && s.list().contains(nodes.getFirst()) && s.online(nodes.getFirst())
+        return nodes.size() == 1 && single && sound && s.mayRun(nodes.getFirst()) && s.online(nodes.getFirst())
                 ? Optional.of(nodes.getFirst())
                 : Optional.empty();
     }

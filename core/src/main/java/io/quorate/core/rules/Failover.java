@@ -15,14 +15,14 @@ import java.util.Optional;
  */
 public final class Failover {
 
-    private static final String UNLISTED = " is no longer an owner, but the group stays there until it can start"
+    private static final String UNLISTED = " is no longer in spec.nodes, but the group stays there until it can start"
             + " elsewhere. Make an owner available, or add the node to spec.nodes again. ";
 
     private Failover() {}
 
     /** Why the node ought to be left; empty while it serves, or may yet. */
     public static Optional<ReleaseReason> due(Situation s, ObservedNode node) {
-        if (!s.list().contains(node.name())) {
+        if (!s.mayRun(node.name())) {
             return Optional.of(ReleaseReason.OwnerRemoved);
         }
         return switch (s.state().standing(node.name())) {
@@ -35,7 +35,7 @@ public final class Failover {
 
     /** Why it is not left nevertheless, and what would help. */
     static Optional<Refusal> bar(Situation s, ObservedNode node) {
-        var owner = s.list().contains(node.name());
+        var owner = s.mayRun(node.name());
         if (ClaimReview.idle(s)) {
             return s.successor().isPresent() || !owner
                     ? Optional.empty()
@@ -53,15 +53,18 @@ public final class Failover {
         if (!owner) {
             return Optional.empty();
         }
-        if (s.lost(node.name())) {
-            return s.provable(node) || s.agentAloneIsLost(node)
-                    ? Optional.empty()
-                    : refuse(node, "EvidenceMissing", remedy(s));
+        // Of a node whose kubelet responds, only a fence can give evidence without a revocation.
+        var provable = s.lost(node.name())
+                ? s.provable(node) || s.agentAloneIsLost(node)
+                : node.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced);
+        if (provable) {
+            return Optional.empty();
         }
-        // Its kubelet answers: of all evidence only a fence can come.
-        return node.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced)
-                ? Optional.empty()
-                : refuse(node, "EvidenceMissing", "Node " + node.name() + " is not Ready" + unfenced(node));
+        if (Revocation.applies(s, node)) {
+            return Revocation.obstacle(s, node).map(r -> r.to("Failover from " + node.name()));
+        }
+        return refuse(node, "EvidenceMissing",
+                s.lost(node.name()) ? remedy(s) : "Node " + node.name() + " is not Ready" + unfenced(node));
     }
 
     /** The same for what is told: only where nothing else keeps the group from moving. */

@@ -71,7 +71,7 @@ public final class Rebuild {
         }
         var one = unsettled.getFirst();
         var now = s.state().now();
-        var owned = s.list().contains(one.node());
+        var owned = s.mayRun(one.node());
         // Whose the epochs since then were, nobody knows; all that may run of them is here, and is not stopped for that.
         var anew = owned && one.epoch() < epoch && unsettled.stream().allMatch(i -> runs(s, i));
         var next = anew ? epoch + 1 : epoch;

@@ -298,8 +298,8 @@ public final class StartBlockers {
     }
 
     private static Optional<Refusal> unfit(Situation s, String name) {
-        if (!s.list().contains(name)) {
-            return Optional.of(Refusal.on(name, "OwnerRemoved", "Node " + name + " is no longer an owner."));
+        if (!s.mayRun(name)) {
+            return Optional.of(Refusal.on(name, "OwnerRemoved", "Node " + name + " is no longer in spec.nodes."));
         }
         var node = s.state().node(name);
         var standing = s.state().standing(name);

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 /**
  * What the user declared.
  *
- * @param nodes the owner list, in order; the first is the home node
+ * @param nodes the owner list, in order; the first is the home node, and those that only vote come last
  * @param priority higher goes first where room is short
  * @param resources what the group consists of, in an order in which each comes after those that it needs
  * @param recovery how long a failover may take, by which it is measured
@@ -47,6 +47,13 @@ public record Declaration(String namespace, String name, String uid, List<String
     public List<Resource> workloads() { return Lists.filter(resources, Resource::workload); }
 
     public boolean lists(String node) { return nodes.contains(node); }
+
+    public boolean votesOnly(String node) { return quorum.voters().contains(node); }
+
+    /** Returns the owners that may run the group, which are those of {@code spec.nodes}. */
+    public List<String> hosts() {
+        return Lists.filter(nodes, n -> !votesOnly(n));
+    }
 
     /** What starts after a resource, at once or in the end. */
     public Set<String> dependents(String resource) {

@@ -9,9 +9,10 @@ import java.util.Optional;
  * @param grace how long an owner is silent before the group believes in its loss
  * @param notReadyFor how long an instance that was ready may not be; absent: as long as it takes
  * @param failures application failures that make the group leave; absent: they alone never do
+ * @param revokesVotes whether the other nodes stop voting for an active node whose kubelet has failed
  */
 public record FailoverPolicy(Kind kind, Duration grace, Optional<Duration> notReadyFor,
-        Optional<FailureLimit> failures) {
+        Optional<FailureLimit> failures, boolean revokesVotes) {
 
     private static final Duration GRACE = Duration.ofSeconds(20);
 
@@ -36,6 +37,6 @@ public record FailoverPolicy(Kind kind, Duration grace, Optional<Duration> notRe
     }
 
     public static FailoverPolicy nextInOrder(Duration grace) {
-        return new FailoverPolicy(Kind.NEXT_IN_ORDER, grace, Optional.empty(), Optional.empty());
+        return new FailoverPolicy(Kind.NEXT_IN_ORDER, grace, Optional.empty(), Optional.empty(), true);
     }
 }

@@ -1,12 +1,19 @@
 package io.quorate.core.spec;
 
+import java.util.List;
+
 /**
  * What the group needs of its owners to be allowed to run.
  *
  * @param minimumOnline owners needed under {@link Rule#MINIMUM_ONLINE}, else 0
  * @param witness whether the control plane adds a vote to an even number of owners: whoever decides has reached it
+ * @param voters the owners that count toward quorum but never run the group
  */
-public record QuorumPolicy(Rule rule, int minimumOnline, boolean witness, OnLoss onLoss) {
+public record QuorumPolicy(Rule rule, int minimumOnline, boolean witness, OnLoss onLoss, List<String> voters) {
+
+    public QuorumPolicy {
+        voters = List.copyOf(voters);
+    }
 
     /** The rules. */
     public enum Rule {
@@ -37,5 +44,5 @@ public record QuorumPolicy(Rule rule, int minimumOnline, boolean witness, OnLoss
         FREEZE
     }
 
-    public static final QuorumPolicy MAJORITY = new QuorumPolicy(Rule.MAJORITY, 0, false, OnLoss.SUSPEND);
+    public static final QuorumPolicy MAJORITY = new QuorumPolicy(Rule.MAJORITY, 0, false, OnLoss.SUSPEND, List.of());
 }

@@ -30,13 +30,23 @@ import java.util.Set;
  * @param votesFreeFor how long those votes have not been renewed; zero if unknown
  * @param sealRequested whether the voters have been asked to seal the recorded config
  * @param sealedConfig the recorded config, if enough of its voters have sealed it. No node can get its lease again
+ * @param lease the state of the quorum lease under the recorded config
  */
 public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded, Set<String> unguardedPods,
         Set<String> revokedPods, Optional<Withdrawal> withdrawal,
         boolean votersOutdated, Set<String> isolatedNodes, Map<String, String> unavailableAgents,
         boolean allAgentsAvailable, boolean podHasAgentVolume,
         Optional<VotingConfig> sealableConfig,
-        Duration votesFreeFor, boolean sealRequested, Optional<VotingConfig> sealedConfig) {
+        Duration votesFreeFor, boolean sealRequested, Optional<VotingConfig> sealedConfig, Lease lease) {
+
+    /**
+     * @param held whether the active node's agent reports a valid lease
+     * @param revocable whether enough of the other voters for a seal are connected, and stop voting on request
+     * @param sealedByHolder whether the active node's agent has sealed the epoch too. That agent therefore outlived its lease
+     */
+    public record Lease(boolean held, boolean revocable, boolean sealedByHolder) {
+        public static final Lease UNKNOWN = new Lease(false, false, false);
+    }
 
     /** The reasons for withdrawing a group's votes. */
     public enum Withdrawal {
@@ -50,14 +60,14 @@ public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded,
     public static final AgentObservations NONE = new AgentObservations(0, Optional.empty(), Set.of(), Set.of(),
             Optional.empty(),
             false, Set.of(),
-            Map.of(), false, false, Optional.empty(), Duration.ZERO, false, Optional.empty());
+            Map.of(), false, false, Optional.empty(), Duration.ZERO, false, Optional.empty(), Lease.UNKNOWN);
 
     public AgentObservations withAgentVolume(boolean hasAgentVolume) {
         return new AgentObservations(newerEpoch, guarded, unguardedPods, revokedPods, withdrawal, votersOutdated,
                 isolatedNodes,
                 unavailableAgents, allAgentsAvailable, hasAgentVolume, sealableConfig,
                 votesFreeFor,
-                sealRequested, sealedConfig);
+                sealRequested, sealedConfig, lease);
     }
 
     /** These observations without the duration that grows by itself. Any other change triggers a reconciliation. */
@@ -65,7 +75,7 @@ public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded,
         return new AgentObservations(newerEpoch, guarded, unguardedPods, revokedPods, withdrawal, votersOutdated,
                 isolatedNodes,
                 unavailableAgents, allAgentsAvailable, podHasAgentVolume, sealableConfig, Duration.ZERO, sealRequested,
-                sealedConfig);
+                sealedConfig, lease);
     }
 
     public AgentObservations {

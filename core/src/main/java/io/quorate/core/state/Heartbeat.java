@@ -24,14 +24,20 @@ public sealed interface Heartbeat {
      *
      * @param watchedFor how long we can see, less the time that a node may need to come back after an outage,
      *            and its slack
+     * @param missedFirstRenewal whether the Lease has not changed for a whole renewal interval since the operator can see it
      */
-    record Unproven(Duration watchedFor) implements Heartbeat {}
+    record Unproven(Duration watchedFor, boolean missedFirstRenewal) implements Heartbeat {
+        public Unproven(Duration watchedFor) { this(watchedFor, false); }
+    }
 
     /**
      * It fell silent together with most nodes: that is more often our own blindness than their end, and is believed
      * only {@code rest} from now.
      */
     record MassSilence(Duration rest) implements Heartbeat {}
+
+    /** See {@link Unproven}. */
+    default boolean missedFirstRenewal() { return false; }
 
     /** Whether a renewal was seen lately: it runs, Ready or not. */
     default boolean heardWithin(Duration time) {
@@ -60,7 +66,7 @@ public sealed interface Heartbeat {
     default Duration silence() {
         return switch (this) {
             case Heard(Duration ago, Duration slack) -> ago.compareTo(slack) > 0 ? ago.minus(slack) : Duration.ZERO;
-            case Unproven(Duration watchedFor) -> watchedFor;
+            case Unproven(Duration watchedFor, boolean _) -> watchedFor;
             case MassSilence _ -> Duration.ZERO;
         };
     }

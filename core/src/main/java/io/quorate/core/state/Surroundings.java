@@ -22,13 +22,15 @@ import java.util.Set;
  * @param shared by pod UID: which of its volumes two nodes can write, and why
  * @param wrong an expression that cannot be evaluated: its field, why, and the remedy
  * @param refusing what takes no new pod at the moment, whoever makes it, in its own words
+ * @param vitalToControlPlane the nodes whose loss would take the API server down
  */
 public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Readiness> sufficient,
         Optional<CalendarWindow> window, Map<String, Other> others, List<Rival> rivals, List<Relocation> relocations,
-        AgentObservations testimony, Map<String, String> shared, Optional<String> wrong, Optional<String> refusing) {
+        AgentObservations testimony, Map<String, String> shared, Optional<String> wrong, Optional<String> refusing,
+        Set<String> vitalToControlPlane) {
 
     public static final Surroundings NONE = new Surroundings(Map.of(), Map.of(), Optional.empty(), Map.of(), List.of(),
-            List.of(), AgentObservations.NONE, Map.of(), Optional.empty(), Optional.empty());
+            List.of(), AgentObservations.NONE, Map.of(), Optional.empty(), Optional.empty(), Set.of());
 
     /**
      * A verdict of somebody else, with its reason.
@@ -99,6 +101,7 @@ public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Read
         rivals = List.copyOf(rivals);
         relocations = List.copyOf(relocations);
         shared = Map.copyOf(shared);
+        vitalToControlPlane = Set.copyOf(vitalToControlPlane);
     }
 
     public Other other(String group) { return others.getOrDefault(group, Other.NONE); }
@@ -106,6 +109,6 @@ public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Read
     /** With the answers to what the quorum by expression asks; a question that could not be answered is left out of the table. */
     public Surroundings answering(Map<Set<String>, Readiness> verdicts, Optional<String> problem) {
         return new Surroundings(objects, verdicts, window, others, rivals, relocations, testimony, shared,
-                problem.or(() -> wrong), refusing);
+                problem.or(() -> wrong), refusing, vitalToControlPlane);
     }
 }

@@ -97,6 +97,12 @@ public record LeaseHolder(VotingConfig config, boolean released, Map<Long, Durat
                         && (highestEpoch <= config.epoch() || now.compareTo(expiresAt()) < 0));
     }
 
+    /** Returns whether the lease has expired, and another node has asked a voter for a higher epoch. */
+    public boolean isSuperseded(Duration now) {
+        return now.compareTo(expiresAt()) >= 0
+                && recentResponses(now).values().stream().anyMatch(r -> r.highestEpoch() > config.epoch());
+    }
+
     private Map<Member, LastResponse> recentResponses(Duration now) {
         var recent = new HashMap<>(lastResponses);
         recent.values().removeIf(r -> now.minus(r.requestedAt()).compareTo(REACHABILITY_WINDOW) > 0);

@@ -47,7 +47,7 @@ class FailoverTest {
     void a_node_that_is_no_owner_any_more_is_left_if_somebody_can_follow() {
         assertThat(refusal(ACTIVE.replace("on n1", "on n9").replace("held n1", "held n9"), "online")).isEmpty();
         assertThat(refusal(ALONE.replace("on n1", "on n9").replace("held n1", "held n9"), "online, cordoned"))
-                .contains("Failover from n9: NoEligibleOwner", "n9 is no longer an owner", "Node n2 is cordoned");
+                .contains("Failover from n9: NoEligibleOwner", "n9 is no longer in spec.nodes", "Node n2 is cordoned");
     }
 
     @Test

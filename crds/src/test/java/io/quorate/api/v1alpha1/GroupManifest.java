@@ -107,7 +107,16 @@ final class GroupManifest {
         minimum.setMinimum(1.0);
         minimum.setMaximum(32.0);
         Field.length(quorum.getProperties().get("expression"), 1, EXPRESSION);
+        var voters = quorum.getProperties().get("voters");
+        voters.setMaxItems(30L);
+        voters.setXKubernetesListType("atomic");
+        voters.setXKubernetesValidations(List.of(Field.rule("self.all(n, self.exists_one(m, m == n))",
+                "spec.quorum.voters: each node may be listed only once; remove the duplicate")));
+        Field.nodeName(voters.getItems().getSchema());
         quorum.setXKubernetesValidations(List.of(
+                Field.rule("!has(self.voters) || size(self.voters) == 0 || (!has(self.rule) || self.rule == 'Majority')"
+                        + " && (!has(self.witness) || self.witness == 'None')",
+                        "spec.quorum.voters: requires the rule Majority and the witness None; remove the voters or these settings"),
                 Field.rule("(has(self.rule) && self.rule == 'SufficientResources') == has(self.expression)",
                         "spec.quorum.expression: is required with rule SufficientResources, and not allowed with any other rule"),
                 Field.rule("(has(self.rule) && self.rule == 'MinimumOnline') == has(self.minimumOnline)",
@@ -119,7 +128,13 @@ final class GroupManifest {
     private static void policies(JSONSchemaProps spec) {
         spec.setXKubernetesValidations(List.of(Field.rule(
                 "!has(self.quorum) || !has(self.quorum.minimumOnline) || self.quorum.minimumOnline <= size(self.nodes)",
-                "spec.quorum.minimumOnline: must not exceed the number of spec.nodes")));
+                "spec.quorum.minimumOnline: must not exceed the number of spec.nodes"),
+                Field.rule(
+                        "!has(self.quorum) || !has(self.quorum.voters) || self.quorum.voters.all(v, !(v in self.nodes))",
+                        "spec.quorum.voters: must not contain a node of spec.nodes; remove it from one of the lists"),
+                Field.rule(
+                        "!has(self.quorum) || !has(self.quorum.voters) || size(self.nodes) + size(self.quorum.voters) <= 32",
+                        "spec.quorum.voters: together with spec.nodes, at most 32 nodes are allowed; remove some")));
         var startup = spec.getProperties().get("startup");
         Field.defaults(startup, "policy", "FirstAvailable", "settlingTime", "2m");
         Field.duration(startup.getProperties().get("settlingTime"), "0s", "1h",

@@ -204,8 +204,23 @@ class AgentFaultsTest {
     }
 
     @Test
-    void a_group_whose_node_loses_only_the_api_server_keeps_running_until_it_also_loses_its_peers() {
+    void a_group_leaves_a_node_that_loses_only_the_api_server_and_the_operator() {
         var before = story.begins();
+        story.awaitVotes();
+
+        story.node(1).mute();
+
+        story.awaitActiveByVotes(2);
+        story.until("the old instance is killed, so that its connections fail",
+                () -> !story.node(1).shell("pgrep -f '[w]rite /shared' || true").contains("\n"));
+        assertThat(story.writes().last().uid()).isNotEqualTo(before.uid());
+    }
+
+    @Test
+    void a_group_that_waits_for_a_fence_keeps_running_without_the_api_server_until_it_also_loses_its_peers() {
+        var before = story.begins();
+        story.kubectl("patch", "resourcegroup", "db", "--type=merge", "-p",
+                "spec: {failover: {onKubeletFailure: WaitForFence}}");
         story.awaitVotes();
 
         story.node(1).mute();

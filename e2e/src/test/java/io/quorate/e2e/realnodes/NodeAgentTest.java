@@ -74,6 +74,7 @@ class NodeAgentTest {
         story.goesOn();
         assertThat(story.writes().last().uid()).isEqualTo(before.uid());
         assertThat(story.instance().getStatus().getContainerStatuses().getFirst().getRestartCount()).isZero();
+        story.until("an event reports the freeze", () -> story.kubectl("get", "events").contains("InstanceFrozen"));
     }
 
     /** No fencing method exists, and no manual action is needed. */

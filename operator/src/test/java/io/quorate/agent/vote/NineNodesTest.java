@@ -45,6 +45,9 @@ class NineNodesTest {
     /** A leader for which no group is deleted. */
     private record FakeLeader(AgentRegistry registry) implements AgentSyncHandler.Leader {
         @Override
+        public void onFreeze(Declaration group, String node) {}
+
+        @Override
         public boolean isDeleted(String name, String uid) { return false; }
 
         @Override

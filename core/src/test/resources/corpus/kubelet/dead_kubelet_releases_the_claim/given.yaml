@@ -1,0 +1,6 @@
+story: "The kubelet of the active node is dead, and its agent still has the votes. The other voters can revoke them, so the group leaves."
+group: {nodes: [n202, n208, n214]}
+nodes: {n202: silent 25s}
+record: {epoch: 1, claim: held n202, instances: ["db-0 on n202"], votes: [db-0]}
+pods: {db-0: "on n202, held, epoch 1, ready"}
+agents: [halts db-0, lease held, revocable]

@@ -1,0 +1,6 @@
+story: "Both other owners are really lost, and the lease has expired."
+group: {nodes: [n202, n208, n214]}
+nodes: {n208: silent 60s, n214: silent 60s}
+record: {epoch: 1, claim: held n202, instances: ["db-0 on n202"], votes: [db-0]}
+pods: {db-0: "on n202, held, epoch 1, ready"}
+agents: [halts db-0]

@@ -1,0 +1,26 @@
+steps:
+  - write node record n208: reserving capacity for epoch 2
+    is: up in boot-1
+    groups:
+      - shop/orders-db
+    allocations:
+      - shop/orders-db epoch 2
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+active: "nowhere, epoch 1"
+resources:
+  - "main: db-0 Waiting"
+conditions:
+  Ready: FALSE Starting — db-0 is being released from the scheduling gate.
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: FALSE Starting — db-0 is being released from the scheduling gate.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
+  Suspended: FALSE Quorate
+  Stalled: FALSE NoPersonNeeded
+  ReadyToFailOver: FALSE NotActive
+votes:
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  n208: "counted, READY Eligible"
+  n214: "counted, IMPOSSIBLE VotesOnly — Node n214 is in spec.quorum.voters, so it never runs the group."
+not done:
+  - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+look again: 15s
