@@ -242,6 +242,11 @@ public final class ControlPlane implements AutoCloseable {
         apiServer.kill();
     }
 
+    /** Stops or continues the API server's process. Its connections stay open, and requests wait. */
+    public synchronized void setApiServerStalled(boolean stalled) {
+        apiServer.signal(stalled ? "STOP" : "CONT");
+    }
+
     /** Ends etcd alone, at once: the API server is there, and answers nothing. */
     public synchronized void stopEtcd() {
         etcd.kill();

@@ -84,6 +84,11 @@ public final class NodeNetwork implements AutoCloseable {
         return IntStream.rangeClosed(2, 6).mapToObj(host -> "198.18." + number + "." + host).toList();
     }
 
+    /** Returns the range of cluster IPs for nodes that run kube-proxy. */
+    public String proxiedServices() {
+        return "198.19." + number + ".192/26";
+    }
+
     /** @param node 1 to 9 */
     public String address(int node) { return "198.18." + number + "." + (10 + node); }
 

@@ -54,6 +54,13 @@ public record NodePrograms(Path kubelet, Path containerd, Path runc, Path networ
                 installed.orElseGet(() -> runc.binary("runc")), network.binary("ptp").getParent(), node.binary("node"));
     }
 
+    /** Returns kube-proxy, and builds it if necessary. Few runs need it. */
+    public static synchronized Path kubeProxy() {
+        var module = Binaries.module(List.of("k8s.io/kubernetes/cmd/kube-proxy"));
+        GoModule.buildMissing(List.of(module), "kube-proxy", 1, System.out::println);
+        return module.binary("kube-proxy");
+    }
+
     /** {@link Unmet}, naming what this machine lacks for such nodes; nothing is built. */
     public static void check() {
         if (!System.getProperty("os.name").equals("Linux")) {

@@ -2,6 +2,8 @@ package io.quorate.e2e.demo;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.quorate.e2e.bench.Bench;
+import io.quorate.e2e.bench.DatabaseCluster;
+import io.quorate.e2e.bench.OutageBench;
 import io.quorate.e2e.binaries.Binaries;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.NodeNetwork;
@@ -36,6 +38,7 @@ public final class Demo {
     private final boolean keep;
     private final boolean real;
     private final Optional<Bench.Size> bench;
+    private final Optional<OutageBench.Selection> outage;
     private final PrintStream err;
 
     private volatile boolean signalled;
@@ -48,6 +51,7 @@ public final class Demo {
         keep = words.contains("--keep");
         real = words.contains("--real-nodes");
         bench = Bench.Size.parse(words);
+        outage = OutageBench.Selection.parse(words);
     }
 
     /** Plays, and ends the process with the exit code. */
@@ -104,9 +108,13 @@ public final class Demo {
         if (real) {
             NodePrograms.check();
         }
+        outage.ifPresent(_ -> DatabaseCluster.check());
         var binaries = Binaries.ready(timeline::tells);
         var folder = Scratch.make("quorate-demo");
         try {
+            if (outage.isPresent()) {
+                return measureOutages(folder.path(), binaries, outage.get());
+            }
             return real ? playOnRealNodes(folder.path(), binaries) : playOnSimulatedNodes(folder.path(), binaries);
         } catch (Exception e) {
             if (!signalled) {
@@ -141,6 +149,14 @@ public final class Demo {
                         ControlPlane.Options.of(binaries).forRealNodes(network, ThreeRealNodes.NODES));
                 var story = new ThreeRealNodes(plane, network, programs, chart(), timeline)) {
             return play(story, toReach(plane));
+        }
+    }
+
+    private int measureOutages(Path folder, Binaries binaries, OutageBench.Selection selection) {
+        timeline.does("Start four real nodes, install the chart, and start PostgreSQL and its client");
+        var cluster = new DatabaseCluster(folder, binaries, chart());
+        try (var story = new OutageBench(selection, cluster, timeline)) {
+            return play(story, toReach(cluster.plane()));
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.UUID;
  * @param podCidr the address range of the node's pods
  * @param systemd whether the node uses the systemd cgroup driver instead of cgroupfs
  */
-record NodeFiles(Path dir, NodePrograms programs, String podCidr, boolean systemd) {
+record NodeFiles(Path dir, NodePrograms programs, String podCidr, boolean systemd, NodeProfile profile) {
     static final String SOCKET = "/run/containerd/containerd.sock";
 
     Path image() { return dir.resolve("image.tar"); }
@@ -46,6 +46,8 @@ record NodeFiles(Path dir, NodePrograms programs, String podCidr, boolean system
                 .replace("$RUNC", programs.runc().toString()).replace("$IMAGE", RealNode.IMAGE)
                 .replace("$NODE", programs.node().toString())
                 .replace("$PLUGINS", programs.network().toString()).replace("$PODS", podCidr)
+                .replace("$LEASE_SECONDS", String.valueOf(profile.leaseSeconds))
+                .replace("$STATUS_INTERVAL", profile.statusUpdateSeconds + "s")
                 .replace("$SYSTEMD", String.valueOf(systemd))
                 .replace("$CGROUP_DRIVER", systemd ? "systemd" : "cgroupfs"));
     }

@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,12 +51,16 @@ public final class RealNode implements AutoCloseable {
      *            1 to 9
      */
     public RealNode(ControlPlane plane, NodeNetwork network, NodePrograms programs, int number) {
+        this(plane, network, programs, number, NodeProfile.QUICK);
+    }
+
+    public RealNode(ControlPlane plane, NodeNetwork network, NodePrograms programs, int number, NodeProfile profile) {
         this.plane = plane;
         this.network = network;
         this.programs = programs;
         this.number = number;
         dir = plane.dir().resolve(name());
-        files = new NodeFiles(dir, programs, network.pods(number), false);
+        files = new NodeFiles(dir, programs, network.pods(number), false, profile);
         init = new NodeInit(dir.resolve("init.sock"));
     }
 
@@ -79,11 +84,14 @@ public final class RealNode implements AutoCloseable {
         bootId = UUID.randomUUID().toString();
         var first = files.write();
         init.forget();
-        var path = programs.containerd().getParent() + ":" + System.getenv("PATH");
+        var environment = new HashMap<>(Map.of("PATH", programs.containerd().getParent() + ":" + System.getenv("PATH"),
+                "HOME", dir.toString()));
+        if (files.profile() == NodeProfile.QUICK) {
+            environment.putAll(Map.of("HTTP2_READ_IDLE_TIMEOUT_SECONDS", "4", "HTTP2_PING_TIMEOUT_SECONDS", "2"));
+        }
         process = ChildProcess.start("node-" + name(),
                 List.of(programs.node().toString(), "boot", network.link(number), name(), dir.toString(), bootId),
-                Map.of("PATH", path, "HOME", dir.toString(), "HTTP2_READ_IDLE_TIMEOUT_SECONDS", "4",
-                        "HTTP2_PING_TIMEOUT_SECONDS", "2"),
+                environment,
                 plane.log("node-" + name()));
         await("its first process", () -> init.run("/bin/true"));
         connect();
@@ -92,6 +100,19 @@ public final class RealNode implements AutoCloseable {
             load(files.image());
         }
         startKubelet();
+        if (files.profile() == NodeProfile.PRODUCTION) {
+            startKubeProxy();
+        }
+    }
+
+    private void startKubeProxy() {
+        // Without this route, packets for a Service would leave the node until kube-proxy has written its rules.
+        init.run(ip(), "route", "add", network.proxiedServices(), "dev", "eth0");
+        // The conntrack settings belong to the whole machine, so kube-proxy must not change them.
+        init.start("kube-proxy", List.of(NodePrograms.kubeProxy().toString(), "--kubeconfig=" + plane.adminKubeconfig(),
+                "--hostname-override=" + name(), "--proxy-mode=nftables", "--oom-score-adj=0",
+                "--conntrack-max-per-core=0",
+                "--conntrack-tcp-timeout-established=0", "--conntrack-tcp-timeout-close-wait=0"));
     }
 
     /** At once: the link is dead first, so nobody hears the end of it. Nothing of the node runs any more on return. */

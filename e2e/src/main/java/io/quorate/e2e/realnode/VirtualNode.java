@@ -50,7 +50,8 @@ public final class VirtualNode implements AutoCloseable {
         this.programs = programs;
         this.machine = machine;
         this.number = number;
-        files = new NodeFiles(plane.dir().resolve("n" + number), programs, network.pods(number), true);
+        files = new NodeFiles(plane.dir().resolve("n" + number), programs, network.pods(number), true,
+                NodeProfile.QUICK);
     }
 
     public String name() { return "n" + number; }

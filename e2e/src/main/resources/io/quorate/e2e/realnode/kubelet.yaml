@@ -4,9 +4,8 @@ containerRuntimeEndpoint: unix://$SOCKET
 staticPodPath: ""
 volumePluginDir: $DIR/volume-plugins
 resolvConf: ""
-# The node loses nothing that its API server knows for more than a moment.
-nodeLeaseDurationSeconds: 5
-nodeStatusUpdateFrequency: 2s
+nodeLeaseDurationSeconds: $LEASE_SECONDS
+nodeStatusUpdateFrequency: $STATUS_INTERVAL
 # Nobody asks it for logs or figures.
 enableServer: false
 authentication: {anonymous: {enabled: false}, webhook: {enabled: false}}

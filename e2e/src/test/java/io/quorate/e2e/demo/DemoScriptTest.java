@@ -71,6 +71,8 @@ class DemoScriptTest {
             scale --groups 1e3          | --groups: "1e3" is not a number from 1 to 20000
             loss --groups 111           | --groups: "111" is not a number from 1 to 110
             failover --groups 2         | failover moves one group at a time: omit --groups
+            outage --failure flood      | --failure: "flood" is unknown: see e2e/bench --help
+            loss --runs 2               | --runs and --failure belong to the benchmark outage
             faliover                    | unknown argument faliover: see e2e/bench --help
             """)
     void what_cannot_be_measured_is_named(String arguments, String why) throws Exception {

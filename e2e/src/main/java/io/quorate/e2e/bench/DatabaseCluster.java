@@ -1,0 +1,202 @@
+package io.quorate.e2e.bench;
+
+import io.quorate.e2e.binaries.Binaries;
+import io.quorate.e2e.cluster.ControlPlane;
+import io.quorate.e2e.cluster.Groups;
+import io.quorate.e2e.cluster.NodeNetwork;
+import io.quorate.e2e.cluster.NodePrograms;
+import io.quorate.e2e.process.Unmet;
+import io.quorate.e2e.realnode.NodeProfile;
+import io.quorate.e2e.realnode.OperatorImage;
+import io.quorate.e2e.realnode.RealNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+
+/**
+ * Runs PostgreSQL on three real nodes, and its client on a fourth. Kubernetes and the chart have their defaults, so the operator's pods
+ * run on two of the three nodes, and no FencingMethod exists.
+ */
+public final class DatabaseCluster implements AutoCloseable {
+
+    private static final String INSTALLED = "quorate-system";
+    private static final List<String> NODES = List.of("n1", "n2", "n3", "n4");
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
+    /** Quorate distrusts owners that have been up for less than {@code operator.nodeDownAfter}. */
+    private static final Duration CALM = Duration.ofSeconds(20);
+    /** Long enough for Kubernetes, too, to give up on a node. */
+    private static final Duration KUBELET_OUTAGE = Duration.ofSeconds(60);
+
+    /**
+     * @param outage the longest time between two acknowledged commits, from the failure until after its repair
+     * @param servedAfter the time from the failure until the end of that gap
+     * @param problems lost rows, corruption, and anything else that must not happen
+     */
+    public record Result(Duration outage, Duration servedAfter, List<String> problems) {}
+
+    private final Deque<Runnable> cleanup = new ArrayDeque<>();
+    private ControlPlane plane;
+    private List<RealNode> owners;
+    private Groups groups;
+    private Postgres postgres;
+
+    /** Throws {@link Unmet} if this machine lacks a prerequisite. */
+    public static void check() {
+        NodePrograms.check();
+        var _ = Postgres.programs();
+        if (NodePrograms.onPath("nft").isEmpty()) {
+            throw new Unmet("kube-proxy needs nft, which is not on the PATH: install nftables");
+        }
+    }
+
+    public DatabaseCluster(Path dir, Binaries binaries, Path chart) {
+        try {
+            start(dir, binaries, chart);
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void start(Path dir, Binaries binaries, Path chart) {
+        var programs = NodePrograms.ready(System.out::println);
+        var _ = NodePrograms.kubeProxy();
+        var network = NodeNetwork.make(programs);
+        cleanup.push(network::close);
+        plane = ControlPlane.start(dir, ControlPlane.Options.of(binaries).forRealNodes(network, NODES)
+                .withApiServerArgs("--service-cluster-ip-range=" + network.proxiedServices(),
+                        "--endpoint-reconciler-type=lease"));
+        cleanup.push(plane::close);
+        var nodes = IntStream.rangeClosed(1, NODES.size())
+                .mapToObj(i -> new RealNode(plane, network, programs, i, NodeProfile.PRODUCTION)).toList();
+        nodes.forEach(node -> cleanup.push(node::close));
+        var image = OperatorImage.build(programs, dir);
+        nodes.parallelStream().forEach(node -> {
+            node.boot();
+            node.load(image);
+        });
+        nodes.forEach(RealNode::awaitReady);
+        plane.kubectl("cordon", NODES.getLast());
+        plane.helm("install", "quorate", chart.toString(), "--namespace", INSTALLED, "--create-namespace", "--wait",
+                "--set",
+                "operator.image.repository=" + OperatorImage.REPOSITORY, "--set-string",
+                "operator.image.tag=" + OperatorImage.TAG);
+        await("new pods get the agent's volume",
+                () -> plane.kubectl("get", "csidriver", "quorate.io", "-o", "yaml").contains("agents: heard"));
+        owners = nodes.subList(0, nodes.size() - 1);
+        groups = new Groups(plane.client(), Postgres.NAMESPACE);
+        postgres = new Postgres(plane, programs, owners, nodes.getLast());
+    }
+
+    /**
+     * Injects a failure into the healthy cluster, waits for its outcome, and repairs it.
+     *
+     * @param apiServerOutage how long {@link Failure#API_SERVER_DOWN} lasts
+     */
+    public Result play(Failure failure, Duration apiServerOutage) {
+        awaitHealthy();
+        var activeName = groups.activeNode(Postgres.GROUP);
+        var active = owners.stream().filter(node -> node.name().equals(activeName)).findFirst().orElseThrow();
+        var others = owners.stream().filter(node -> !node.equals(active)).toList();
+        setOwners(failure == Failure.POWER_OFF_WITH_VOTER ? List.of(others.getFirst()) : List.of());
+        awaitHealthy();
+        awaitCommitsAfter(Instant.now().plus(CALM));
+
+        var pod = instanceUid();
+        var firstRow = postgres.acknowledged().size() - 1;
+        var failedAt = Instant.now();
+        failure.inject(plane, active, others);
+        var problems = new LinkedHashSet<String>();
+        if (failure.moves()) {
+            awaitFailover(activeName, problems);
+        } else {
+            awaitCommitsAfter(failedAt.plus(failure == Failure.API_SERVER_DOWN ? apiServerOutage : KUBELET_OUTAGE));
+        }
+        if (failure == Failure.POWER_OFF_WITH_VOTER
+                && !groups.activeNode(Postgres.GROUP).equals(others.getLast().name())) {
+            problems.add("the voter runs the group");
+        }
+        failure.undo(plane, active);
+        owners.forEach(RealNode::repair);
+        awaitHealthy();
+        if (!failure.moves() && !instanceUid().equals(pod)) {
+            problems.add("the instance was replaced");
+        }
+        postgres.lostRows().stream().findFirst()
+                .ifPresent(row -> problems.add("acknowledged rows are lost, the first is " + row));
+        postgres.corruption().lines().forEach(line -> problems.add("pg_amcheck: " + line));
+        return result(firstRow, failedAt, problems);
+    }
+
+    private void setOwners(List<RealNode> voters) {
+        var hosts = owners.stream().filter(node -> !voters.contains(node)).map(RealNode::name).toList();
+        var voterNames = voters.stream().map(RealNode::name).toList();
+        plane.kubectl("-n", Postgres.NAMESPACE, "patch", "resourcegroup", Postgres.GROUP, "--type=merge", "-p",
+                "spec: {nodes: %s, quorum: {voters: %s}}".formatted(hosts, voterNames));
+    }
+
+    private void awaitFailover(String from, Set<String> problems) {
+        await("the group has left " + from, () -> {
+            if (groups.status(Postgres.GROUP, "Stalled").equals("True")) {
+                problems.add("the group asked for a person: " + groups.message(Postgres.GROUP, "Stalled"));
+            }
+            return groups.status(Postgres.GROUP, "Ready").equals("True")
+                    && !groups.activeNode(Postgres.GROUP).equals(from);
+        });
+        awaitCommitsAfter(Instant.now());
+    }
+
+    private void awaitHealthy() {
+        await("the group can fail over",
+                () -> groups.status(Postgres.GROUP, "Ready").equals("True")
+                        && groups.votes(Postgres.GROUP).equals("3/3")
+                        && groups.message(Postgres.GROUP, "ReadyToFailOver").contains("also stop voting"));
+        plane.kubectl("-n", INSTALLED, "rollout", "status", "deployment/quorate",
+                "--timeout=" + TIMEOUT.toSeconds() + "s");
+        awaitCommitsAfter(Instant.now());
+    }
+
+    private void awaitCommitsAfter(Instant time) {
+        Awaitility.await("the client commits after " + time).atMost(Duration.between(Instant.now(), time).plus(TIMEOUT))
+                .pollInterval(Duration.ofMillis(500)).ignoreExceptions()
+                .until(() -> Postgres.timeOf(postgres.acknowledged().getLast()).isAfter(time));
+    }
+
+    private static void await(String what, Callable<Boolean> condition) {
+        Awaitility.await(what).atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(500))
+                .ignoreExceptions().until(condition);
+    }
+
+    private String instanceUid() { return groups.pods(Postgres.GROUP).getFirst().getMetadata().getUid(); }
+
+    private Result result(int firstRow, Instant failedAt, Set<String> problems) {
+        var times = postgres.acknowledged().stream().skip(firstRow).map(Postgres::timeOf).toList();
+        return IntStream.range(1, times.size())
+                .mapToObj(i -> new Result(Duration.between(times.get(i - 1), times.get(i)),
+                        Duration.between(failedAt, times.get(i)), List.copyOf(problems)))
+                .max(Comparator.comparing(Result::outage)).orElseThrow();
+    }
+
+    /** Returns the number of commits that the database has acknowledged so far. */
+    public int commits() {
+        return postgres.acknowledged().size();
+    }
+
+    public ControlPlane plane() { return plane; }
+
+    @Override
+    public void close() {
+        while (!cleanup.isEmpty()) {
+            cleanup.pop().run();
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.quorate.e2e.realnodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.quorate.e2e.bench.DatabaseCluster;
+import io.quorate.e2e.bench.Failure;
+import io.quorate.e2e.binaries.Binaries;
+import io.quorate.e2e.fixture.HelmChart;
+import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.realnode.OnRealNodes;
+import io.quorate.e2e.process.Unmet;
+import io.quorate.e2e.realnode.OperatorImage;
+import io.quorate.sampling.Area;
+import io.quorate.sampling.Sampler;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Plays the failures of {@code e2e/bench outage}. The benchmark measures their duration, and this test only their outcome. */
+@Isolated
+@OnRealNodes
+@Sampled(affectedBy = Area.REAL_NODES)
+class DatabaseTest {
+
+    private static final Duration API_SERVER_OUTAGE = Duration.ofMinutes(Boolean.getBoolean("quorate.full") ? 10 : 1);
+
+    @BeforeAll
+    static void checkPrerequisites() {
+        assumeTrue(Files.exists(OperatorImage.FILES),
+                "The image has not been built: run mvn -DskipTests -pl dist -am package");
+        try {
+            DatabaseCluster.check();
+        } catch (Unmet e) {
+            abort(e.getMessage());
+        }
+    }
+
+    /** Each failure takes a few minutes, so a build plays only a sample of them. */
+    static List<Failure> failures() {
+        return new Sampler<Failure>(DatabaseTest.class, Failure::name, (_, _) -> true, 1)
+                .from(List.of(Failure.values()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("failures")
+    void no_acknowledged_row_is_lost_and_no_person_is_needed(Failure failure,
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
+        try (var cluster = new DatabaseCluster(dir, Binaries.ready(System.out::println),
+                Path.of(HelmChart.DIRECTORY))) {
+            assertThat(cluster.play(failure, API_SERVER_OUTAGE).problems()).isEmpty();
+        }
+    }
+}
