@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,8 @@ public record VirtualMachine(Path kernel, Path initrd) {
         return List.of(QEMU, "-accel", "tcg,thread=multi", "-cpu", "max,-erms,-fsrm", "-smp", "2", "-m", "2560",
                 "-display", "none", "-no-reboot", "-serial", "file:" + log.resolve("console.log"), "-monitor",
                 "unix:" + monitor + ",server=on,wait=off", "-rtc",
-                "base=" + LocalDateTime.now(ZoneOffset.UTC).plus(CLOCK_OFFSET).truncatedTo(ChronoUnit.SECONDS),
+                "base=" + LocalDateTime.now(ZoneOffset.UTC).plus(CLOCK_OFFSET).truncatedTo(ChronoUnit.SECONDS)
+                        .format(DateTimeFormatter.ISO_LOCAL_DATE_TIME),
                 "-kernel",
                 kernel.toString(), "-initrd", initrd.toString(),
                 "-append",

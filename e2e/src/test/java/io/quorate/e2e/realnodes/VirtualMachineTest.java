@@ -3,6 +3,7 @@ package io.quorate.e2e.realnodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
@@ -47,6 +48,11 @@ class VirtualMachineTest {
     static void boot() {
         var kernel = kernel();
         nodes = new NodesWithAgents(dir, "unused");
+        // Each startup probe starts a JVM. Under emulation that takes longer than the probe's timeout, and occupies both CPUs.
+        var plane = nodes.cluster.plane();
+        plane.kubectl("-n", Cluster.INSTALLED, "patch", "daemonset", "quorate-agent", "-p",
+                "spec: {template: {spec: {containers: [{name: agent, startupProbe: null}, {name: guard, startupProbe: null}]}}}");
+        plane.kubectl("-n", Cluster.INSTALLED, "rollout", "status", "daemonset/quorate-agent");
         machine = nodes.cluster.machine(kernel);
         machine.boot(dir.resolve("image.tar"));
     }
