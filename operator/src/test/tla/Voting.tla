@@ -175,7 +175,7 @@ SpecRevoked ==
     /\ lock = [v \in Nodes |-> Lock] /\ way = [n \in Nodes |-> Nothing] /\ over = {} /\ sealed = {} /\ starts = 0
     /\ [][\/ Tick
           \/ \E v \in Nodes : Start(v) \/ Seal(v)
-          \/ \E n, v \in Nodes : Hear(n, v) \/ Grant(v, n) /\ (On("a voter that is to seal does not renew") => v = n)]_vars
+          \/ \E n, v \in Nodes : Hear(n, v) \/ (Grant(v, n) /\ (On("a voter that is to seal does not renew") => v = n))]_vars
     /\ WF_vars(Tick) /\ \A v \in Nodes : WF_vars(Seal(v))
 
 -----------------------------------------------------------------------------

@@ -119,7 +119,8 @@ final class Postgres {
 
     /** Returns the corruption that {@code pg_amcheck} reports, or an empty text. */
     String corruption() {
-        return client.shell(programs.resolve("pg_amcheck") + " --install-missing --heapallindexed " + connection
+        return client.shell("PGOPTIONS=--client-min-messages=warning " + programs.resolve("pg_amcheck")
+                + " --install-missing --heapallindexed " + connection
                 + " 2>&1 || echo failed").strip();
     }
 }

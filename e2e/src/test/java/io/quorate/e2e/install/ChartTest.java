@@ -239,14 +239,15 @@ class ChartTest {
     }
 
     @Test
-    void every_policy_is_bound_and_denies(ControlPlane plane) throws IOException {
+    void every_policy_is_bound_and_all_but_one_deny(ControlPlane plane) throws IOException {
         var made = HelmChart.dryRun(plane);
 
         var policies = named(made, "AdmissionPolicy");
         assertThat(policies).contains("quorate-gate-required", "quorate-fences").containsAll(OF_RECORDS);
         assertThat(named(made, "AdmissionPolicyBinding")).containsExactlyInAnyOrderElementsOf(policies);
         assertThat(made).filteredOn(m -> m.getKind().equals("ValidatingAdmissionPolicyBinding"))
-                .allSatisfy(m -> assertThat(json(m).at("/spec/validationActions/0").asText()).isEqualTo("Deny"));
+                .filteredOn(m -> !json(m).at("/spec/validationActions/0").asText().equals("Deny"))
+                .extracting(m -> m.getMetadata().getName()).containsExactly("quorate-two-nodes");
     }
 
     /** Elsewhere nobody has the rights of the webhook, and it is not there. */
