@@ -102,7 +102,9 @@ public final class Stopping {
      */
     private static Optional<Step> letGo(Situation s, Instance instance, ObservedPod pod) {
         var online = pod.node().filter(s::online).isPresent();
-        var finished = pod.forced() || online && pod.node().filter(n -> abandoned(s, instance, n)).isEmpty();
+        // A kubelet cannot stop a frozen pod on cgroup v1, and the agent kills it only once the group has started its next pod.
+        var frozen = instance.evidence().filter(e -> e.kind() == Evidence.Kind.SelfFenced).isPresent();
+        var finished = pod.forced() || !frozen && online && pod.node().filter(n -> abandoned(s, instance, n)).isEmpty();
         var proof = instance.evidence().map(e -> e.kind().name()).orElse("");
         if (!online && pod.deleted() && !pod.terminal() && !pod.awaited().isEmpty()) {
             return Optional.of(new Step.FailPod(pod, proof));
