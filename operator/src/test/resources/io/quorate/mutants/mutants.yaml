@@ -685,7 +685,7 @@
 - {rule: a running pod is not proven stopped by votes before it is deleted, file: core/proof/Settlement.java, find: "if (!pod.map(ObservedPod::deleted).orElse(true)) {", replace: "if (false) {"}
 - {rule: an epoch is sealed only after its pod is deleted, file: core/proof/Sealing.java, find: "&& s.pod(instance).map(ObservedPod::deleted).orElse(true)", replace: ""}
 - {rule: withdrawn votes do not resume within the epoch, file: core/rules/VotingRecordUpdates.java, find: "|| recorded.filter(VotingRecord::isWithdrawn).isPresent()", replace: ""}
-- {rule: a pod that is no longer guarded withdraws the votes, file: core/rules/VotingRecordUpdates.java, find: "observations.withdrawal().isPresent() || recorded.filter(voting -> voting.pods().stream().anyMatch(observations.unguardedPods()::contains)).isPresent()", replace: "observations.withdrawal().isPresent()"}
+- {rule: a pod that is no longer guarded withdraws the votes, file: core/rules/VotingRecordUpdates.java, find: "observations.unguardedPods().contains(pod)", replace: "false"}
 - {rule: a node that others have lost and its Lease has not is not fenced, file: core/proof/Fencing.java, find: "s.silent(instance.node()) &&", replace: "s.lost(instance.node()) &&"}
 - {rule: who waits long before it leaves a node does so, file: core/state/GroupState.java, find: "&& !declared.failover().patient()", replace: ""}
 - {rule: an epoch that was sealed is used up, file: core/rules/ClaimReview.java, find: "if (sealed(record, claim)) {", replace: "if (false) {"}

@@ -31,13 +31,18 @@ final class VotingRecordUpdates {
             return record;
         }
         if (observations.withdrawal().isPresent()
-                || recorded.filter(voting -> voting.pods().stream().anyMatch(observations.unguardedPods()::contains))
-                        .isPresent()) {
+                || recorded.filter(voting -> isGuardLost(record, voting, observations)).isPresent()) {
             return record.under(VotingRecord.withdrawn(record.epoch()));
         }
         return observations.guarded().filter(g -> g.epoch() == record.epoch()).map(g -> withGuardedPods(record, recorded
                 .filter(b -> b.config().equals(g.config())).map(VotingRecord::pods).orElse(Set.of()), g))
                 .orElse(record);
+    }
+
+    /** The agent also reports a pod that has stopped as unguarded, until the kubelet has unmounted its volume. */
+    private static boolean isGuardLost(GroupRecord record, VotingRecord voting, AgentObservations observations) {
+        return record.unsettled().stream().map(Instance::podUid)
+                .anyMatch(pod -> voting.pods().contains(pod) && observations.unguardedPods().contains(pod));
     }
 
     static Step writeStep(Situation s, GroupRecord next) {
