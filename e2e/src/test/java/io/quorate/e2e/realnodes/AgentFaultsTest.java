@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -38,6 +39,7 @@ class AgentFaultsTest {
 
     private static final String AGENT = "io.quorate.agent.Main";
     private static final String GUARD = "io.quorate.agent.Guard";
+    private static final String RESTARTS_AGENT = "restarts-agent";
     private static final String OWNERS = "jsonpath={.status.owners}";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -46,6 +48,12 @@ class AgentFaultsTest {
     private static final Duration OUTAGE = Boolean.getBoolean("quorate.full")
             ? Duration.ofMinutes(10)
             : Duration.ofMinutes(1);
+
+    /**
+     * The {@code agent.hold} of the tests in which a killed agent must be back before its permits expire. That takes the kubelet up to
+     * 12 s here, because three clusters share the CPUs.
+     */
+    private static final Duration LONG_HOLD = Duration.ofSeconds(24);
 
     private static AgentClusters clusters;
     private NodesWithAgents nodes;
@@ -92,9 +100,9 @@ class AgentFaultsTest {
     }
 
     @BeforeEach
-    void begin() throws IOException {
+    void begin(TestInfo test) throws IOException {
         nodes = clusters.acquire();
-        story = nodes.next();
+        story = test.getTags().contains(RESTARTS_AGENT) ? nodes.next(LONG_HOLD) : nodes.next();
     }
 
     /** Recreates the agent's pod, because the kubelet's restart back-off would carry over into the next test. */
@@ -116,6 +124,7 @@ class AgentFaultsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag(RESTARTS_AGENT)
     void a_group_survives_a_component_failure_and_then_the_loss_of_its_node(Failure failure) {
         var before = story.begins();
         story.awaitVotes();
@@ -146,6 +155,7 @@ class AgentFaultsTest {
     /** The failure occurs just as the node is cut off, when only its agent or guard can stop the instance. */
     @ParameterizedTest
     @EnumSource
+    @Tag(RESTARTS_AGENT)
     void a_group_leaves_a_node_on_which_more_than_the_network_fails(Failure failure) {
         story.begins();
         story.awaitVotes();
@@ -190,6 +200,7 @@ class AgentFaultsTest {
 
     /** The voters are locked to the node's previous member, so the cgroup may be frozen until their locks expire. */
     @Test
+    @Tag(RESTARTS_AGENT)
     void a_group_keeps_running_after_its_node_has_lost_its_voter_state() {
         var before = story.begins();
         story.awaitVotes();

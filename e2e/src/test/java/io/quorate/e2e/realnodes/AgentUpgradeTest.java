@@ -28,8 +28,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Upgrades the released operator and agents with Helm while a group runs by their votes, and rolls them back. */
+@Isolated("a new agent must take over within seconds, which fails while another cluster boots")
 @OnRealNodes
 @Tag(Prebuild.RELEASED_IMAGE)
 @Sampled(affectedBy = {Area.AGENT, Area.RECORDS})

@@ -15,11 +15,13 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Everything at random, for a minute; {@code -Dsoak.minutes=60 -Dsoak.seed=7} for an hour, otherwise. At no time two
  * instances of a group run, and in the end all groups do. The report is in {@code target/soak-SEED.txt}.
  */
+@Isolated("several operator processes must start and keep a leader, which fails beside other tests on two cores")
 @Sampled(affectedBy = {Area.SOAK, Area.CONTROL_LOOP})
 class SoakTest {
 
