@@ -755,8 +755,6 @@
 - {rule: "agent: a cgroup is thawed only with a valid permit", file: agent/freeze/PodFreezer.java, find: "&& hasValidPermit(podUid)", replace: ""}
 - {rule: "agent: the agent enforces permits without the guard", file: agent/freeze/PodFreezer.java, find: "enforce(podUid, cgroup);", replace: ""}
 - {rule: "agent: a pod with a revoked permit is killed", file: agent/freeze/PodFreezer.java, find: "cgroup.kill();", replace: ""}
-- {rule: "agent: a permit counts the time of a pause", file: agent/freeze/PodFreezer.java, find: "&& !pauses.hasExpired(p, uptime.get())", replace: ""}
-- {rule: "agent: votes from before a pause do not renew a permit", file: agent/freeze/PauseDetector.java, find: "group.getValue().plus(RENEWAL_LAG)", replace: "group.getValue()"}
 - {rule: "agent: a pod whose permit has only expired is not killed", file: agent/freeze/PodFreezer.java, find: "revoked && cgroup.isFrozen()", replace: "cgroup.isFrozen()"}
 - {rule: "agent: the cgroups of the containers are frozen too", file: agent/freeze/Cgroup.java, find: "setContainersFrozen(true);", replace: ""}
 - {rule: "agent: a container without processes is thawed", file: agent/freeze/Cgroup.java, find: "frozen && cgroup.isPopulated()", replace: "frozen"}

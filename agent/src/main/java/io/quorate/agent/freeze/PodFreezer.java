@@ -29,7 +29,6 @@ public final class PodFreezer {
     private final Path cgroupRoot;
     private final String bootId;
     private final Supplier<Duration> uptime;
-    private final PauseDetector pauses;
     private final Consumer<String> warnings;
     private final Consumer<String> errors;
     /** By pod UID. */
@@ -41,8 +40,6 @@ public final class PodFreezer {
     /** The permits as last read, by pod UID. */
     private Map<String, Optional<Permit>> permits = Map.of();
     private Duration lastRefresh = Duration.ZERO;
-    /** Created in advance, because linking a lambda would delay the first freeze. */
-    private final CgroupAction enforcement = this::enforce;
 
     /**
      * @param warnings receives a message when a cgroup is frozen or thawed
@@ -53,17 +50,12 @@ public final class PodFreezer {
         cgroupRoot = host.cgroupRoot();
         bootId = host.bootId();
         uptime = host.uptime();
-        pauses = new PauseDetector(host.hardwareClock(), uptime);
         this.warnings = warnings;
         this.errors = errors;
     }
 
     /** Freezes the cgroup of each pod without a valid permit, and kills the pods whose permits are revoked. Never thaws a pod's cgroup. */
     public void freezeExpired() {
-        if (pauses.check(permits.values())) {
-            // The group may already run on another node, so do not even wait for the permit files.
-            forEachCgroup(enforcement);
-        }
         if (canSkipCheck()) {
             return;
         }
@@ -72,7 +64,7 @@ public final class PodFreezer {
         } catch (IOException | RuntimeException e) {
             errors.accept("Cannot list the permit directory; enforcing the permits that were read last: " + e);
         }
-        forEachCgroup(enforcement);
+        forEachCgroup(this::enforce);
     }
 
     /** Returns whether this instance keeps any process frozen. A cgroup that cannot be read has been deleted. */
@@ -96,9 +88,7 @@ public final class PodFreezer {
             var now = uptime.get();
             return !startRefreshIfDue(now)
                     && permits.values().stream()
-                            .allMatch(p -> p
-                                    .filter(permit -> permit.isValid(bootId, now) && !pauses.hasExpired(permit, now))
-                                    .isPresent());
+                            .allMatch(p -> p.filter(permit -> permit.isValid(bootId, now)).isPresent());
         } catch (RuntimeException _) {
             return false;
         }
@@ -128,7 +118,6 @@ public final class PodFreezer {
      */
     public void reconcile(Map<String, Optional<Permit>> current) {
         permits = current;
-        pauses.check(permits.values());
         // Check all cgroups periodically: the guard may have frozen one based on a permit that has since been renewed.
         var checkAll = startRefreshIfDue();
         forEachCgroup((podUid, cgroup) -> {
@@ -172,8 +161,7 @@ public final class PodFreezer {
     /** Fails safe: no permit is valid while the clock cannot be read. */
     private boolean hasValidPermit(String podUid) {
         try {
-            return permits.get(podUid)
-                    .filter(p -> p.isValid(bootId, uptime.get()) && !pauses.hasExpired(p, uptime.get())).isPresent();
+            return permits.get(podUid).filter(p -> p.isValid(bootId, uptime.get())).isPresent();
         } catch (RuntimeException e) {
             errors.accept("Cannot read /proc/uptime; treating the permit of pod " + podUid + " as expired: " + e);
             return false;

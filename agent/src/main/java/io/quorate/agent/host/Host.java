@@ -9,12 +9,11 @@ import java.util.function.Supplier;
  *
  * @param cgroupRoot the mount point of the cgroup file system
  * @param uptime the time since the boot that {@code bootId} identifies
- * @param hardwareClock a file that contains the hardware clock's time in seconds. It need not exist
  */
-public record Host(Path cgroupRoot, String bootId, Supplier<Duration> uptime, Path hardwareClock) {
+public record Host(Path cgroupRoot, String bootId, Supplier<Duration> uptime) {
 
     /** Returns the node on which this process runs. */
     public static Host current(Path cgroupRoot) {
-        return new Host(cgroupRoot, BootClock.bootId(), BootClock::uptime, Path.of("/sys/class/rtc/rtc0/since_epoch"));
+        return new Host(cgroupRoot, BootClock.bootId(), BootClock::uptime);
     }
 }

@@ -37,7 +37,6 @@ class PodFreezerTest {
     @BeforeEach
     void createFreezer() throws IOException {
         pod = createPod(dir);
-        setHardwareClock(1000);
         permits = new PermitStore(dir.resolve("permits"), System.out::println);
         freezer = new PodFreezer(permits, host(pod.cgroupRoot()), messages::add, messages::add);
     }
@@ -47,11 +46,7 @@ class PodFreezerTest {
     @AfterEach
     void removePod() throws IOException { pod.close(); }
 
-    private Host host(Path cgroupRoot) { return new Host(cgroupRoot, BOOT, this::uptime, dir.resolve("rtc")); }
-
-    private void setHardwareClock(long seconds) throws IOException {
-        Files.writeString(dir.resolve("rtc"), seconds + "\n");
-    }
+    private Host host(Path cgroupRoot) { return new Host(cgroupRoot, BOOT, this::uptime); }
 
     private Duration uptime() {
         if (clockFails) {
@@ -251,32 +246,5 @@ class PodFreezerTest {
 
         assertThat(containerFile).hasContent("0");
         assertThat(podFile).hasContent("1");
-    }
-
-    @Test
-    void a_pause_of_the_machine_freezes_the_cgroup_until_new_votes_arrive() throws Exception {
-        grantPermit(false);
-        freezer.freezeExpired();
-        freezer.freezeExpired();
-
-        setHardwareClock(1020);
-        freezer.freezeExpired();
-        pod.assertFrozen();
-
-        now = now.plusSeconds(4);
-        grantPermit(false);
-        freezer.reconcile(permits.readAll());
-        pod.assertWriting();
-    }
-
-    @Test
-    void the_agent_notices_a_pause_without_the_guard() throws Exception {
-        grantPermit(false);
-        freezer.reconcile(permits.readAll());
-
-        setHardwareClock(1020);
-        freezer.reconcile(permits.readAll());
-
-        pod.assertFrozen();
     }
 }

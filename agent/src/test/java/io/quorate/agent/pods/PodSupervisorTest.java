@@ -85,7 +85,7 @@ class PodSupervisorTest {
         var supervisor = new PodSupervisor(service,
                 new PermitStore(dir.resolve("permits-" + node), System.out::println),
                 new ReleasedPodStore(dir.resolve("released-" + node)), new Host(pod.cgroupRoot(), "boot-1",
-                        now::get, dir.resolve("no-rtc")));
+                        now::get));
         if (node < voting.size()) {
             voting.set(node, service);
             supervisors.set(node, supervisor);
@@ -169,7 +169,7 @@ class PodSupervisorTest {
                             Set.of("db-0")));
             var supervisor = new PodSupervisor(service, new PermitStore(dir.resolve("permits"), System.out::println),
                     new ReleasedPodStore(dir.resolve("released")), new Host(dir, "boot-1",
-                            () -> now.updateAndGet(t -> t.plusSeconds(1)), dir.resolve("no-rtc")));
+                            () -> now.updateAndGet(t -> t.plusSeconds(1))));
             assertThat(supervisor.problem()).isEmpty();
 
             assertThat(supervisor.awaitAdmission("db-0", () -> true)).isEmpty();
@@ -256,7 +256,7 @@ class PodSupervisorTest {
         var rebooted = new PodSupervisor(voting.getFirst(),
                 new PermitStore(dir.resolve("permits-after-reboot"), System.out::println),
                 new ReleasedPodStore(dir.resolve("released-0")),
-                new Host(pod.cgroupRoot(), "boot-2", now::get, dir.resolve("no-rtc")));
+                new Host(pod.cgroupRoot(), "boot-2", now::get));
         voting.getFirst().remove(GROUP);
 
         assertThat(rebooted.tryAdmit(pod.uid())).hasValue(1);

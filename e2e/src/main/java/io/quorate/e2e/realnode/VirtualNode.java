@@ -89,6 +89,15 @@ public final class VirtualNode implements AutoCloseable {
                 });
     }
 
+    /** Waits until the kubelet has registered the agent's CSI driver. After failed attempts, it backs off for up to two minutes. */
+    public void awaitCsiDriver() {
+        var log = files.dir().resolve("log/kubelet.log");
+        Awaitility.await("the kubelet of " + name() + " has registered the CSI driver").atMost(READY_TIMEOUT)
+                .pollInterval(Duration.ofSeconds(1)).until(() -> Files.readString(log, StandardCharsets.ISO_8859_1),
+                        text -> text.lastIndexOf("Register new plugin") > Math.max(text.lastIndexOf("Kubelet version"),
+                                text.lastIndexOf("RegisterPlugin error")));
+    }
+
     public void linkDown() { NodeNetwork.ip("link", "set", network.link(number), "down"); }
 
     public void linkUp() { NodeNetwork.ip("link", "set", network.link(number), "up"); }

@@ -98,7 +98,7 @@ class OperatorClientTest {
             Awaitility.await().until(server::hasCertificate);
             var pods = new PodSupervisor(voting, new PermitStore(dir.resolve("permits"), System.out::println),
                     new ReleasedPodStore(dir.resolve("released")), new Host(dir, "boot-1",
-                            BootClock::uptime, dir.resolve("no-rtc")));
+                            BootClock::uptime));
             try (var _ = new OperatorClient(List.of(URI.create("https://localhost:" + server.port() + "/agents")),
                     dir.resolve("token"), dir.resolve("ca.crt"), voting, pods,
                     new AssignmentStore(dir.resolve("duties")),
@@ -143,7 +143,7 @@ class OperatorClientTest {
             Awaitility.await().until(() -> voter.votedFor(GROUP).isPresent());
             var pods = new PodSupervisor(voter, new PermitStore(dir.resolve("permits"), System.out::println),
                     new ReleasedPodStore(dir.resolve("released")), new Host(dir, "boot-1",
-                            now::get, dir.resolve("no-rtc")));
+                            now::get));
             try (var _ = new OperatorClient(List.of(URI.create("https://localhost:" + server.port() + "/agents")),
                     dir.resolve("token"), dir.resolve("ca.crt"), voter, pods,
                     new AssignmentStore(dir.resolve("duties")),
