@@ -50,8 +50,8 @@ class AgentFaultsTest {
             : Duration.ofMinutes(1);
 
     /**
-     * The {@code agent.hold} of the tests in which a killed agent must be back before its permits expire. That takes the kubelet up to
-     * 12 s here, because three clusters share the CPUs.
+     * The {@code agent.hold} of the tests in which a killed agent must be back before its permits expire. That takes the kubelet about
+     * 10 s here, because three clusters share the CPUs.
      */
     private static final Duration LONG_HOLD = Duration.ofSeconds(24);
 

@@ -33,7 +33,7 @@ class VirtualMachineTest {
             cd /sys/fs/cgroup/kubepods.slice/*/*%s.slice
             scope() { dirname "$(grep -lx "$(pgrep -nf "$1")" */cgroup.procs)"; }
             writer=$(scope '^/node write')
-            systemctl stop --no-block "$(scope '^/node pause')"
+            systemctl stop --no-block "$(scope '^/node pause')" 2>/dev/null
             cat "$writer/cgroup.freeze"
             """;
     /** Under emulation, starting or removing a pod of two containers can take more than two minutes. */
@@ -78,6 +78,8 @@ class VirtualMachineTest {
      * a minute to reconnect after the previous test.
      */
     private static Story story(String name) {
+        // A failed test may have left the link down.
+        machine.linkUp();
         machine.awaitReady();
         nodes.cluster.awaitAgents(4);
         machine.awaitCsiDriver();
