@@ -48,16 +48,18 @@ final class NodeAgent implements AutoCloseable {
         voting = new VotingService(VoterStateStore.open(stateDirectory, settings.node()), BootClock::uptime,
                 settings.address());
         assignments = new AssignmentStore(stateDirectory.resolve("duties"));
+        var host = Host.current(settings.cgroupRoot());
         pods = new PodSupervisor(voting, new PermitStore(settings.permitDirectory(), LOG::error),
-                new ReleasedPodStore(stateDirectory.resolve("released")), Host.current(settings.cgroupRoot()));
+                new ReleasedPodStore(stateDirectory.resolve("released")), host);
         applyAssignments();
+        pods.expectRestarts();
         var _ = scheduler.scheduleWithFixedDelay(loggingFailures("run a voting round", this::runRound), 0, 1,
                 TimeUnit.SECONDS);
         var _ = scheduler.scheduleWithFixedDelay(loggingFailures("seal epochs", voting::sealEpochs), 1, 1,
                 TimeUnit.SECONDS);
         var _ = scheduler.scheduleWithFixedDelay(pods::reconcile, 0, PERMIT_RENEWAL_INTERVAL.toMillis(),
                 TimeUnit.MILLISECONDS);
-        csiServer = new CsiNodeServer(settings.node(), settings.kubeletDirectory(), pods);
+        csiServer = new CsiNodeServer(settings.node(), settings.kubeletDirectory(), host.bootId(), pods);
         kubelet = new Kubelet(settings.kubeletDirectory());
         operator = Optional.of(settings.operator()).filter(urls -> !urls.isEmpty())
                 .map(urls -> new OperatorClient(urls, settings.identityDirectory().resolve("token"),
@@ -144,9 +146,9 @@ final class NodeAgent implements AutoCloseable {
             if (scheduler.awaitTermination(1, TimeUnit.SECONDS)) {
                 pods.freezeAll();
             }
-            // This process still holds the state directory, so a successor has not replaced the socket.
-            csiServer.deregister();
         }
+        // This process still holds the state directory, so a successor has not replaced the socket.
+        csiServer.deregister();
         voting.announceRollback();
         close();
     }

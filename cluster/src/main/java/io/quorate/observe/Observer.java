@@ -183,7 +183,8 @@ public final class Observer {
     }
 
     private AgentObservations testimony(String uid, GroupRecord record, List<Pod> pods) {
-        return agents.observations(uid, record).withAgentVolume(pods.stream().anyMatch(AgentCsiDriver::hasAgentVolume));
+        return agents.observations(uid, record).withAgentVolume(pods.stream().filter(AgentCsiDriver::mountsAgentVolume)
+                .map(p -> p.getMetadata().getUid()).collect(Collectors.toSet()));
     }
 
     /** A storage may know an epoch as fencing token: a group made anew over what runs begins above it. */

@@ -60,15 +60,15 @@ public final class GroupRecords {
             UnreadableRecord.expectOwn(map, "group");
             var data = Optional.ofNullable(map.getData()).orElse(Map.of());
             var annotations = Optional.ofNullable(map.getMetadata().getAnnotations());
-            var votes = annotations.map(a -> a.get(VotingRecordFormat.ANNOTATION));
+            var votes = VotingRecordFormat.select(annotations.orElse(Map.of()));
             var finished = annotations.map(a -> a.get(FinishedFormat.ANNOTATION));
             var text = new HashMap<>(data);
-            votes.ifPresent(v -> text.put(VotingRecordFormat.ANNOTATION, v));
+            text.putAll(votes);
             finished.ifPresent(f -> text.put(FinishedFormat.ANNOTATION, f));
             var record = last.record(map.getMetadata().getNamespace() + "/" + group, groupUid, text, () -> {
                 var read = GroupFormat.read(data, group, groupUid)
                         .withFinished(finished.map(FinishedFormat::read).orElse(Map.of()));
-                return votes.map(VotingRecordFormat::read).map(read::under).orElse(read);
+                return VotingRecordFormat.read(votes).map(read::under).orElse(read);
             });
             return new Recorded.Present(record, map.getMetadata().getFinalizers().contains(FINALIZER));
         } catch (UnreadableRecord e) {
@@ -90,7 +90,7 @@ public final class GroupRecords {
                 .withResourceVersion(version.orElse(null)).endMetadata()
                 .withData(GroupFormat.write(meta.getName(), meta.getUid(), next));
         next.mandate().ifPresent(m -> map.editMetadata()
-                .addToAnnotations(VotingRecordFormat.ANNOTATION, VotingRecordFormat.write(m)).endMetadata());
+                .addToAnnotations(VotingRecordFormat.write(m)).endMetadata());
         if (!next.finished().isEmpty()) {
             map.editMetadata().addToAnnotations(FinishedFormat.ANNOTATION, FinishedFormat.write(next.finished()))
                     .endMetadata();

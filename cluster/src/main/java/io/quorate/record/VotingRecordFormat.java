@@ -6,6 +6,9 @@ import io.quorate.core.record.VotingRecord;
 import io.quorate.json.Field;
 import io.quorate.json.Json;
 import io.quorate.wire.VotingConfigJson;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,6 +21,12 @@ public final class VotingRecordFormat {
 
     public static final String ANNOTATION = "quorate.io/votes";
 
+    /**
+     * Holds the pods and the previous configs while the voters change. Version 0.1.0 ignores it, and finds no pods in {@link #ANNOTATION},
+     * so it does not accept a seal of the new config alone.
+     */
+    private static final String HANDOVER_ANNOTATION = "quorate.io/previous-votes";
+
     private VotingRecordFormat() {}
 
     /**
@@ -27,9 +36,46 @@ public final class VotingRecordFormat {
      */
     record VotingRecordJson(long epoch, VotingConfigJson licence, Set<String> pods) {}
 
-    static String write(VotingRecord voting) {
-        return Json.write(new VotingRecordJson(voting.epoch(), voting.config().map(VotingConfigJson::of).orElse(null),
-                new TreeSet<>(voting.pods())));
+    /** The stored form of {@link #HANDOVER_ANNOTATION}. */
+    record HandoverJson(long epoch, List<VotingConfigJson> configs, Set<String> pods) {}
+
+    /** Returns the annotations that store the record. */
+    static Map<String, String> write(VotingRecord voting) {
+        var config = voting.config().map(VotingConfigJson::of).orElse(null);
+        var pods = new TreeSet<>(voting.pods());
+        return voting.previousConfigs().isEmpty()
+                ? Map.of(ANNOTATION, Json.write(new VotingRecordJson(voting.epoch(), config, pods)))
+                : Map.of(ANNOTATION, Json.write(new VotingRecordJson(voting.epoch(), config, Set.of())),
+                        HANDOVER_ANNOTATION,
+                        Json.write(new HandoverJson(voting.epoch(),
+                                voting.previousConfigs().stream().map(VotingConfigJson::of).toList(), pods)));
+    }
+
+    /** Returns those of a ConfigMap's annotations that belong to this format. */
+    static Map<String, String> select(Map<String, String> annotations) {
+        var selected = new HashMap<>(annotations);
+        selected.keySet().retainAll(Set.of(ANNOTATION, HANDOVER_ANNOTATION));
+        return selected;
+    }
+
+    /** @throws UnreadableRecord with a message that names the annotation and the error */
+    static Optional<VotingRecord> read(Map<String, String> annotations) {
+        return Optional.ofNullable(annotations.get(ANNOTATION)).map(VotingRecordFormat::read)
+                .map(voting -> annotations.containsKey(HANDOVER_ANNOTATION)
+                        ? withHandover(voting, annotations.get(HANDOVER_ANNOTATION))
+                        : voting);
+    }
+
+    private static VotingRecord withHandover(VotingRecord voting, String text) {
+        try {
+            var json = Json.readObject(text, HandoverJson.class);
+            return json.epoch() != voting.epoch() || voting.isWithdrawn()
+                    ? voting
+                    : new VotingRecord(voting.epoch(), voting.config(), Field.present("pods", json.pods()),
+                            Field.present("configs", json.configs()).stream().map(VotingConfigJson::toConfig).toList());
+        } catch (IllegalArgumentException e) {
+            throw UnreadableRecord.annotation(HANDOVER_ANNOTATION, text, e.getMessage());
+        }
     }
 
     /** @throws UnreadableRecord with a message that names the annotation and the error */

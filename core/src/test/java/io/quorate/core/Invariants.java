@@ -68,9 +68,10 @@ final class Invariants {
         var now = state.surroundings();
         var said = now.testimony();
         var free = new AgentObservations(said.newerEpoch(), said.guarded(), said.unguardedPods(), said.revokedPods(),
+                said.unrequestedPods(),
                 said.withdrawal(),
-                said.votersOutdated(),
-                said.isolatedNodes(), said.unavailableAgents(), said.allAgentsAvailable(), said.podHasAgentVolume(),
+                said.votersOutdated(), said.freshConfig(),
+                said.isolatedNodes(), said.unavailableAgents(), said.allAgentsAvailable(), said.podsWithAgentVolume(),
                 before.mandate().flatMap(VotingRecord::config), said.votesFreeFor(), said.sealRequested(),
                 said.sealedConfig(), said.lease());
         return new Surroundings(now.objects(), now.sufficient(), now.window(), now.others(), now.rivals(),
@@ -228,7 +229,10 @@ final class Invariants {
     private void delete(ObservedPod pod) {
         var wanted = before.instance(pod.uid()).filter(i -> !i.settled() && before.rightful(i)).isPresent();
         var revoked = state.surroundings().testimony().revokedPods().contains(pod.uid());
-        holds(!wanted || pod.terminal() || revoked, "deletes " + pod.uid() + ", which is where it belongs");
+        var downSinceBoot = before.instance(pod.uid()).filter(i -> pod.restarts() < i.restarts()).isPresent()
+                && pod.containers().stream().noneMatch(c -> c.state() == ObservedContainer.State.RUNNING);
+        holds(!wanted || pod.terminal() || revoked || downSinceBoot,
+                "deletes " + pod.uid() + ", which is where it belongs");
         holds(!pod.deleted(), "deletes twice");
         holds(before.instance(pod.uid()).isPresent() || pod.gate(), "deletes a stranger");
     }

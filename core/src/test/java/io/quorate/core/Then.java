@@ -128,7 +128,11 @@ final class Then {
                 record.claim().map(c -> lower(c.state()) + " " + c.node() + " in " + c.machine().bootId() + " because "
                         + c.reason()).orElse("none"));
         put(step, "instances", record.instances().stream().map(Then::instance).toList());
-        record.mandate().ifPresent(m -> step.put("votes", m.isWithdrawn() ? "withdrawn" : "halt " + m.pods()));
+        record.mandate().ifPresent(m -> step.put("votes", m.isWithdrawn()
+                ? "withdrawn"
+                : "halt " + m.pods()
+                        + m.previousConfigs().stream().map(cfg -> ", also under epoch " + cfg.epoch())
+                                .collect(Collectors.joining())));
         put(step, "failures", record.failures().stream().map(f -> f.resource() + " on " + f.node() + ": "
                 + f.times().size() + " since " + f.times().getFirst()).toList());
         put(step, "avoided",

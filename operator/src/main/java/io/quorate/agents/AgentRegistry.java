@@ -111,7 +111,7 @@ public final class AgentRegistry implements Agents {
      * The nodes that lost a lease without reporting it, by name. An entry is removed when the node's agent syncs again.
      */
     private final Map<String, Isolation> isolations = new HashMap<>();
-    /** The UIDs of the groups that each node owns or claims. */
+    /** The UIDs of the groups that each node owns, claims or votes in. */
     private final Map<String, Set<String>> groupsByNode = new HashMap<>();
     private final PeerConnectivity connectivity;
     private final DuplicateNodeDetector duplicates;
@@ -157,7 +157,7 @@ public final class AgentRegistry implements Agents {
         var before = groups.remove(uid);
         if (before != null) {
             before.assignedNodes().forEach(n -> slot(n).remove(uid));
-            nodesOf(before.record()).forEach(n -> groupsByNode.get(n).remove(uid));
+            involvedNodes(before.record()).forEach(n -> groupsByNode.get(n).remove(uid));
         }
     }
 
@@ -281,10 +281,16 @@ public final class AgentRegistry implements Agents {
         var active = record.claim().filter(c -> c.epoch() == record.epoch()).map(c -> agents.get(c.node()))
                 .map(state -> state.groups().get(uid));
         var activeConfig = active.flatMap(SyncRequest.GroupState::config).filter(cfg -> cfg.epoch() == record.epoch());
-        var config = record.mandate().flatMap(VotingRecord::config);
-        var sealable = config
-                .filter(cfg -> cfg.isSealQuorum(Lists.filter(cfg.voters(), connectivity::syncedRecently).stream()
-                        .filter(v -> reports(uid, v, SyncRequest.GroupState::hasFreeVote)).toList()));
+        var voting = record.mandate();
+        var ofThisEpoch = voting.filter(v -> v.epoch() == record.epoch() && !v.isWithdrawn());
+        var config = voting.flatMap(VotingRecord::config);
+        var sealable = voting
+                .filter(v -> v.isSealQuorum(voter -> connectivity.syncedRecently(voter)
+                        && reports(uid, voter, SyncRequest.GroupState::hasFreeVote)))
+                .flatMap(VotingRecord::config);
+        var fresh = Optional.ofNullable(groups.get(uid)).flatMap(g -> timing.flatMap(
+                t -> AssignmentPlanner.freshConfig(g.declared(), record, knownAgents(record.owners().stream()),
+                        activeConfig, t)));
         var unavailable = nodesOf(record).stream().filter(n -> !syncedRecently(n) || !agents.get(n).error().isEmpty())
                 .collect(Collectors.toMap(n -> n, n -> syncedRecently(n) ? agents.get(n).error() : ""));
         return new AgentObservations(
@@ -293,38 +299,38 @@ public final class AgentRegistry implements Agents {
                         .filter(e -> e > record.epoch())
                         .max().orElse(0),
                 activeConfig
-                        .map(cfg -> new VotingRecord(cfg.epoch(), Optional.of(cfg), active.orElseThrow().guardedPods()))
-                        .filter(voting -> !voting.pods().isEmpty()),
+                        .map(cfg -> new VotingRecord(cfg.epoch(), Optional.of(cfg),
+                                active.orElseThrow().guardedPods())),
                 active.map(SyncRequest.GroupState::unguardedPods).orElse(Set.of()),
                 active.map(SyncRequest.GroupState::revokedPods).orElse(Set.of()),
+                active.map(SyncRequest.GroupState::unrequestedPods).orElse(Set.of()),
                 activeConfig.flatMap(_ -> withdrawal(uid, record)),
-                areVotersOutdated(uid, record, activeConfig, active),
+                areVotersOutdated(uid, record, activeConfig, active, fresh), fresh,
                 isolatedNodes(uid,
-                        sealable.filter(cfg -> cfg.epoch() == record.epoch())
-                                .flatMap(cfg -> record.claim().map(Claim::node)
-                                        .filter(n -> isIsolated(n, uid, cfg)))),
-                unavailable, timing.isPresent() && unavailable.isEmpty(), false, sealable,
+                        ofThisEpoch.filter(_ -> sealable.isPresent())
+                                .flatMap(v -> record.claim().map(Claim::node).filter(n -> isIsolated(n, uid, v)))),
+                unavailable, timing.isPresent() && unavailable.isEmpty(), Set.of(), sealable,
                 connectivity.votesFreeFor(uid, sealable),
                 config.isPresent()
                         && Optional.ofNullable(groups.get(uid)).flatMap(TrackedGroup::configToSeal).equals(config),
-                config.filter(cfg -> cfg.isSealQuorum(cfg.voters().stream()
-                        .filter(v -> reports(uid, v, g -> g.sealedEpoch() >= cfg.epoch())).toList())),
-                config.filter(cfg -> cfg.epoch() == record.epoch())
-                        .flatMap(cfg -> record.claim().map(claim -> lease(uid, cfg, claim.node())))
+                voting.filter(v -> v.isSealQuorum(voter -> reports(uid, voter, g -> g.sealedEpoch() >= v.epoch())))
+                        .flatMap(VotingRecord::config),
+                ofThisEpoch.flatMap(v -> record.claim().map(claim -> lease(uid, v, claim.node())))
                         .orElse(AgentObservations.Lease.UNKNOWN));
     }
 
-    private AgentObservations.Lease lease(String uid, VotingConfig config, String activeNode) {
-        var connected = Lists.filter(config.voters(),
-                v -> connectivity.syncedRecently(v) && reports(uid, v, _ -> true));
-        var holder = Lists.find(connected, v -> v.node().equals(activeNode))
+    private AgentObservations.Lease lease(String uid, VotingRecord voting, String activeNode) {
+        Predicate<Member> connected = v -> connectivity.syncedRecently(v) && reports(uid, v, _ -> true);
+        var holder = Lists.find(voting.voters(), connected.and(v -> v.node().equals(activeNode)))
                 .map(v -> agents.get(v.node()).groups().get(uid));
-        var revoking = Lists.filter(connected,
-                v -> !v.node().equals(activeNode) && agents.get(v.node()).canRevokeVotes());
-        return new AgentObservations.Lease(
-                holder.filter(state -> state.leaseHeld() && state.config().equals(Optional.of(config))).isPresent(),
-                config.isSealQuorum(revoking),
-                holder.filter(state -> state.sealedEpoch() >= config.epoch()).isPresent());
+        return new AgentObservations.Lease(holder.filter(state -> holdsLease(state, voting)).isPresent(),
+                voting.isSealQuorum(
+                        connected.and(v -> !v.node().equals(activeNode) && agents.get(v.node()).canRevokeVotes())),
+                holder.filter(state -> state.sealedEpoch() >= voting.epoch()).isPresent());
+    }
+
+    private static boolean holdsLease(SyncRequest.GroupState state, VotingRecord voting) {
+        return state.leaseHeld() && state.config().filter(voting.configs()::contains).isPresent();
     }
 
     private Optional<AgentObservations.Withdrawal> withdrawal(String uid, GroupRecord record) {
@@ -339,7 +345,7 @@ public final class AgentRegistry implements Agents {
      * resume once the active node reaches its peers, but only under a new epoch.
      */
     private boolean areVotersOutdated(String uid, GroupRecord record, Optional<VotingConfig> activeConfig,
-            Optional<SyncRequest.GroupState> active) {
+            Optional<SyncRequest.GroupState> active, Optional<VotingConfig> next) {
         var canUseVotes = record.withoutVotes()
                 ? active.filter(SyncRequest.GroupState::reachesMajority).isPresent() && connectivity.isBackoffOver(uid)
                 : activeConfig.isPresent();
@@ -353,9 +359,6 @@ public final class AgentRegistry implements Agents {
             // cgroups.
             return true;
         }
-        var next = group.flatMap(g -> timing.flatMap(
-                t -> AssignmentPlanner.freshConfig(g.declared(), record, knownAgents(record.owners().stream()),
-                        activeConfig, t)));
         return next.filter(cfg -> cfg.isMajority(Lists.filter(cfg.voters(), connectivity::syncedRecently))).isPresent()
                 && (record.withoutVotes() || !next.equals(activeConfig));
     }
@@ -379,15 +382,14 @@ public final class AgentRegistry implements Agents {
      * before the voters' locks expire. Only free votes that were reported after the active node's last sync count. An
      * agent that has never synced gets the startup grace period.
      */
-    private boolean isIsolated(String active, String uid, VotingConfig config) {
+    private boolean isIsolated(String active, String uid, VotingRecord voting) {
         var agentState = agents.get(active);
         return agentState == null
                 ? connectivity.isStartupOver()
-                : Optional.ofNullable(agentState.groups().get(uid)).filter(SyncRequest.GroupState::leaseHeld)
-                        .flatMap(SyncRequest.GroupState::config).filter(config::equals).isPresent()
-                        && config.isSealQuorum(
-                                Lists.filter(config.voters(), v -> reports(uid, v, SyncRequest.GroupState::hasFreeVote)
-                                        && connectivity.syncedAfter(v, agentState.agent().member())));
+                : Optional.ofNullable(agentState.groups().get(uid)).filter(state -> holdsLease(state, voting))
+                        .isPresent()
+                        && voting.isSealQuorum(v -> reports(uid, v, SyncRequest.GroupState::hasFreeVote)
+                                && connectivity.syncedAfter(v, agentState.agent().member()));
     }
 
     private boolean syncedRecently(String node) {
@@ -405,11 +407,10 @@ public final class AgentRegistry implements Agents {
     private void publishAssignments(TrackedGroup group) {
         var uid = group.declared().uid();
         var record = group.record();
-        var nodes = nodesOf(record);
+        var nodes = involvedNodes(record);
         var config = record.mandate().flatMap(VotingRecord::config).filter(cfg -> cfg.epoch() == record.epoch())
                 .or(() -> reportedConfig(uid, record)).or(group::config);
-        var voters = Stream.concat(config.stream(), record.mandate().flatMap(VotingRecord::config).stream())
-                .flatMap(cfg -> cfg.voters().stream()).map(Member::node);
+        var voters = config.stream().flatMap(cfg -> cfg.voters().stream()).map(Member::node);
         var knownAgents = knownAgents(Stream.concat(nodes.stream(), voters));
         var configToSeal = group.configToSeal().filter(cfg -> hasUnprovenInstances(record, cfg));
         var assignments = AssignmentPlanner.of(group.declared(), record, groupKeys.apply(uid), knownAgents, config,
@@ -425,7 +426,7 @@ public final class AgentRegistry implements Agents {
         var before = Optional
                 .ofNullable(groups.put(uid, new TrackedGroup(group.declared(), record, assignedConfig.or(() -> config),
                         configToSeal, Set.copyOf(assignments.keySet()))));
-        before.map(g -> nodesOf(g.record())).orElse(Set.of()).forEach(n -> groupsByNode.get(n).remove(uid));
+        before.map(g -> involvedNodes(g.record())).orElse(Set.of()).forEach(n -> groupsByNode.get(n).remove(uid));
         nodes.forEach(n -> groupsByNode.computeIfAbsent(n, _ -> new HashSet<>()).add(uid));
     }
 
@@ -443,6 +444,12 @@ public final class AgentRegistry implements Agents {
 
     private static Set<String> nodesOf(GroupRecord record) {
         return Stream.concat(record.owners().stream(), record.claim().map(Claim::node).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Includes the former owners whose seal may still be needed. */
+    private static Set<String> involvedNodes(GroupRecord record) {
+        return Stream.concat(nodesOf(record).stream(), AssignmentPlanner.recordedVoters(record).map(Member::node))
                 .collect(Collectors.toSet());
     }
 

@@ -55,14 +55,16 @@ public final class AssignmentPlanner {
             Optional<VotingConfig> previous, Optional<LeaseTiming> timing, long epochToSeal) {
         var runningClaim = record.claim().filter(c -> isRunning(record, c));
         var withdrawn = record.withoutVotes();
-        var config = runningClaim.filter(_ -> !withdrawn).flatMap(_ -> timing)
+        // A seal of the recorded config counts as proof, so that config is assigned until the record withdraws it.
+        var recorded = record.mandate().flatMap(VotingRecord::config).filter(cfg -> cfg.epoch() == record.epoch());
+        var config = runningClaim.filter(_ -> !withdrawn).flatMap(_ -> recorded.or(() -> timing
                 .flatMap(t -> previous.filter(cfg -> cfg.epoch() == record.epoch())
-                        .or(() -> freshConfig(declared, record, agents, previous, t)));
+                        .or(() -> freshConfig(declared, record, agents, previous, t)))));
         // A voter that is no longer an owner keeps voting until the active node holds a lease from the new voters.
         var nodes = new TreeSet<>(record.owners());
         config.stream()
-                .flatMap(cfg -> Stream.concat(Stream.of(cfg), record.mandate().flatMap(VotingRecord::config).stream()))
-                .flatMap(cfg -> cfg.voters().stream()).map(Member::node).forEach(nodes::add);
+                .flatMap(cfg -> Stream.concat(cfg.voters().stream(), recordedVoters(record))).map(Member::node)
+                .forEach(nodes::add);
         runningClaim.map(Claim::node).ifPresent(nodes::add);
         nodes.retainAll(agents.keySet());
         var settledEpochs = settledEpochs(record);
@@ -91,6 +93,10 @@ public final class AssignmentPlanner {
         return record.history().stream().filter(d -> d.epoch() < record.epoch())
                 .filter(d -> record.unsettled(i -> i.node().equals(d.to())).isEmpty())
                 .collect(Collectors.toMap(Decision::epoch, Decision::to, (latest, _) -> latest));
+    }
+
+    static Stream<Member> recordedVoters(GroupRecord record) {
+        return record.mandate().stream().flatMap(voting -> voting.voters().stream());
     }
 
     private static Set<String> admittedPods(GroupRecord record, Claim claim) {

@@ -175,4 +175,16 @@ class AssignmentPlannerTest {
         assertThat(plan(state.declared(), record.under(previous))).containsOnlyKeys("w1", "w2", "w3", "w4");
         assertThat(plan(state.declared(), record.under(current))).containsOnlyKeys("w1", "w2", "w4");
     }
+
+    /** An operator that removes the agents must withdraw the config in the record first. */
+    @Test
+    void recorded_config_is_assigned_although_the_agents_are_being_removed() {
+        var state = Given.of(RUNNING + "  votes: [db-0]");
+
+        var assignments = AssignmentPlanner.of(state.declared(), ((Recorded.Present) state.recorded()).record(),
+                "secret", AGENTS,
+                Optional.empty(), Optional.empty(), 0);
+
+        assertThat(assignments.get("w1").config()).contains(config(2, "w1", "w2", "w3"));
+    }
 }

@@ -18,22 +18,27 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** Checks the TLA+ models of the quorum lease, {@code Voting.tla} and {@code Offer.tla}, with the model checker TLC. */
+/** Checks the TLA+ models of the quorum lease, {@code Voting.tla}, {@code Offer.tla} and {@code Handover.tla}, with TLC. */
 @Tag(Tags.EXTENDED)
 class VotingModelTest {
 
     private static final boolean FULL = Boolean.getBoolean("quorate.full");
 
     /** The configurations in which the invariants must hold. */
-    static final List<String> HOLDS = List.of("three nodes", "four nodes", "another list of voters", "revoked votes");
+    static final List<String> HOLDS = List.of("three nodes", "four nodes", "another list of voters", "revoked votes",
+            "a handover");
 
     /**
-     * The models in which TLC must find a violation, by name. The first two show that a failover and a change of voters
+     * The models in which TLC must find a violation, by name. The first three show that failovers and a change of voters
      * are reachable. Each of the others removes a safety rule, to show that the rule is needed.
      */
     private static final Map<String, Model> EXPECTED_VIOLATIONS = new TreeMap<>(Map.ofEntries(
             Map.entry("another node takes over", voting().checking("NeverFollowed")),
             Map.entry("a running group gets new voters", offer().checking("NeverChanged")),
+            Map.entry("a holder is left during a handover", handover().checking("NeverLeft")),
+            Map.entry("the old voters must seal too", handover().without(List.of("the old voters must seal too"))),
+            Map.entry("the old config stays until the permit has changed",
+                    handover().without(List.of("the old config stays until the permit has changed"))),
             Map.entry("hold is longer than lock", voting().with("Hold", "2")),
             mutant("silence after a start"), mutant("a seal waits for the last grant"),
             mutant("any seals meet any grants"), mutant("a seal is on disk"),
@@ -77,6 +82,13 @@ class VotingModelTest {
         return new Model("Offer", "SPECIFICATION SpecOffer", constants, List.of("EvidenceMeansStopped"));
     }
 
+    /** Two of three voters are replaced under a new epoch. */
+    private static Model handover() {
+        return new Model("Handover", "SPECIFICATION Spec",
+                Map.of("OldList", "{n1, n2, n3}", "NewList", "{n1, n4, n5}", "Broken", "{}"),
+                List.of("EvidenceMeansStopped"));
+    }
+
     @BeforeAll
     static void sample() {
         var names = Stream.concat(HOLDS.stream(), VIOLATED.stream()).toList();
@@ -92,6 +104,7 @@ class VotingModelTest {
             case "three nodes" -> FULL ? voting().with("Hold", "2").with("Lock", "2") : voting();
             case "four nodes" -> voting().with("Nodes", "{n1, n2, n3, n4}").with("MaxEpoch", "1");
             case "revoked votes" -> revoked();
+            case "a handover" -> handover();
             default -> offer();
         };
         var outcome = run(name, model, false);

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.quorate.api.v1alpha1.Names;
@@ -25,7 +26,8 @@ final class Controllers {
     private static final String REVISION = "controller-revision-hash";
     private static final long NODE_MONITOR_GRACE = 40_000;
     /** By this a pod waits for its node's agent. */
-    private static final Volume AGENT = new VolumeBuilder().withName("quorate").withNewCsi().withDriver("quorate.io")
+    private static final Volume AGENT = new VolumeBuilder().withName("quorate-votes").withNewCsi()
+            .withDriver("quorate.io")
             .endCsi().build();
 
     /** What a workload's pods are like. */
@@ -94,7 +96,11 @@ final class Controllers {
                         .withName(owner).withController(true)
                         .build())
                 .endMetadata().withNewSpec().addNewContainer().withName("db").withNewResources().withRequests(asks)
-                .endResources().endContainer().withVolumes(server.waiting ? List.of(AGENT) : List.of()).endSpec()
+                .endResources()
+                .withVolumeMounts(server.waiting
+                        ? List.of(new VolumeMountBuilder().withName(AGENT.getName()).build())
+                        : List.of())
+                .endContainer().withVolumes(server.waiting ? List.of(AGENT) : List.of()).endSpec()
                 .withNewStatus().withPhase("Pending").endStatus().build();
     }
 

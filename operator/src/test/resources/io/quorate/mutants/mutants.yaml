@@ -631,8 +631,8 @@
 - {rule: a group that may run without quorum has no votes, file: agents/AssignmentPlanner.java, find: "&& quorum.onLoss() == QuorumPolicy.OnLoss.SUSPEND", replace: ""}
 - {rule: a group that may run with half of its nodes has no votes, file: agents/AssignmentPlanner.java, find: "&& !halfSuffices &&", replace: "&&"}
 - {rule: a released claim keeps its config until its pods have stopped, file: agents/AssignmentPlanner.java, find: "|| !admittedPods(record, claim).isEmpty()", replace: ""}
-- {rule: a voter that is no longer an owner keeps its assignment, file: agents/AssignmentPlanner.java, find: "flatMap(cfg -> cfg.voters().stream()).map(Member::node).forEach(nodes::add);", replace: "toList();"}
-- {rule: a former voter keeps its assignment until the new config is recorded, file: agents/AssignmentPlanner.java, find: "Stream.concat(Stream.of(cfg), record.mandate().flatMap(VotingRecord::config).stream())", replace: "Stream.of(cfg)"}
+- {rule: a voter that is no longer an owner keeps its assignment, file: agents/AssignmentPlanner.java, find: "map(Member::node).forEach(nodes::add);", replace: "toList();"}
+- {rule: a former voter keeps its assignment until the new config is recorded, file: agents/AssignmentPlanner.java, find: "Stream.concat(cfg.voters().stream(), recordedVoters(record))", replace: "cfg.voters().stream()"}
 - {rule: withdrawn votes are retried only after a backoff, file: agents/AgentRegistry.java, find: "&& connectivity.isBackoffOver(uid)", replace: ""}
 - {rule: withdrawn votes are retried only if the peers are reachable, file: agents/AgentRegistry.java, find: "active.filter(SyncRequest.GroupState::reachesMajority).isPresent()", replace: "true"}
 - {rule: a group whose spec no longer allows votes gets a new epoch, file: agents/AgentRegistry.java, find: "!AssignmentPlanner.usesVotes(g.declared(), record)", replace: "false"}
@@ -651,8 +651,8 @@
 - {rule: failed handshakes of one source are limited, file: serving/HandshakeQuota.java, find: "fullAt.putLast(source, next);", replace: ""}
 - {rule: a new operator learns the voting config from the active node, file: agents/AgentRegistry.java, find: ".or(() -> reportedConfig(uid, record)).or(group::config)", replace: ".or(group::config)"}
 - {rule: the seal of a node that has lost its disk does not count, file: agents/AgentRegistry.java, find: "filter(state -> state.agent().member().equals(voter))", replace: "filter(_ -> true)"}
-- {rule: the seal of a lower epoch does not count, file: agents/AgentRegistry.java, find: "g -> g.sealedEpoch() >= cfg.epoch()", replace: "g -> g.sealedEpoch() > 0"}
-- {rule: a free vote does not count after the sync timeout, file: agents/AgentRegistry.java, find: "cfg.isSealQuorum(Lists.filter(cfg.voters(), connectivity::syncedRecently)", replace: "cfg.isSealQuorum(cfg.voters()"}
+- {rule: the seal of a lower epoch does not count, file: agents/AgentRegistry.java, find: "g -> g.sealedEpoch() >= v.epoch()", replace: "g -> g.sealedEpoch() > 0"}
+- {rule: a free vote does not count after the sync timeout, file: agents/AgentRegistry.java, find: "connectivity.syncedRecently(voter) &&", replace: ""}
 - {rule: no new epoch is due while most new voters do not sync, file: agents/AgentRegistry.java, find: "next.filter(cfg -> cfg.isMajority(Lists.filter(cfg.voters(), connectivity::syncedRecently)))", replace: "next"}
 - {rule: no new epoch is due while the active node does not sync, file: agents/AgentRegistry.java, find: "|| record.claim().map(Claim::node).filter(this::syncedRecently).isEmpty()", replace: ""}
 - {rule: free votes from before the lease do not isolate the active node, file: agents/AgentRegistry.java, find: "&& connectivity.syncedAfter(v, agentState.agent().member())", replace: ""}
@@ -660,7 +660,7 @@
 - {rule: a higher epoch does not shorten the lock, file: core/voting/Voter.java, find: "Collections.max(List.of(now.plus(lock), earlierLockEnd))", replace: "now.plus(lock)"}
 - {rule: a voter with a stale free vote syncs again, file: agents/AgentRegistry.java, find: "&& !connectivity.syncedAfter(v, state.agent().member())", replace: "&& false"}
 - {rule: no free vote is stale while the active node has no lease, file: agents/AgentRegistry.java, find: ".filter(state -> reports(uid, state.agent().member(), SyncRequest.GroupState::leaseHeld))", replace: ""}
-- {rule: a node that reports the loss of its lease is not isolated, file: agents/AgentRegistry.java, find: ".filter(SyncRequest.GroupState::leaseHeld)", replace: ""}
+- {rule: a node that reports the loss of its lease is not isolated, file: agents/AgentRegistry.java, find: "state.leaseHeld() &&", replace: ""}
 - {rule: a permanent vote ends only when its epoch is settled, file: core/voting/Voter.java, find: "&& isSettled(settledEpochs)", replace: ""}
 - {rule: an earlier epoch of the holder does not end a permanent vote, file: core/voting/Voter.java, find: "s.getKey() >= vote.epoch() &&", replace: ""}
 - {rule: an epoch of another node does not end a permanent vote, file: core/voting/Voter.java, find: "&& s.getValue().equals(h.node())", replace: ""}
@@ -686,11 +686,22 @@
 - {rule: an epoch is sealed only after its pod is deleted, file: core/proof/Sealing.java, find: "&& s.pod(instance).map(ObservedPod::deleted).orElse(true)", replace: ""}
 - {rule: withdrawn votes do not resume within the epoch, file: core/rules/VotingRecordUpdates.java, find: "|| recorded.filter(VotingRecord::isWithdrawn).isPresent()", replace: ""}
 - {rule: a pod that is no longer guarded withdraws the votes, file: core/rules/VotingRecordUpdates.java, find: "observations.unguardedPods().contains(pod)", replace: "false"}
+- {rule: early voting record only for a pod with the agent volume, file: core/rules/VotingRecordUpdates.java, find: "&& agents.podsWithAgentVolume().contains(instance.podUid())", replace: ""}
+- {rule: early voting record only for a pod without another permit, file: core/rules/VotingRecordUpdates.java, find: "&& !agents.unguardedPods().contains(instance.podUid())", replace: ""}
+- {rule: early voting record before the gate opens, file: core/rules/Starting.java, find: "VotingRecordUpdates.awaitedConfirmation(s, instance).isPresent()", replace: "false"}
+- {rule: handover keeps the previous config, file: core/rules/VotingRecordUpdates.java, find: "voting.pods(), voting.configs()", replace: "voting.pods(), List.of()"}
+- {rule: handover lasts until the pods run under the new config, file: core/rules/VotingRecordUpdates.java, find: "!reported.pods().containsAll(recordedPods)", replace: "false"}
+- {rule: handover needs a confirmed config, file: core/rules/VotingRecordUpdates.java, find: "agents.guarded().filter(g -> g.config().equals(voting.config())).isPresent()", replace: "true"}
+- {rule: handover needs a seal of every config, file: core/record/VotingRecord.java, find: "configs().stream().allMatch(", replace: "configs().stream().anyMatch("}
+- {rule: handover shows no pods to the last release, file: record/VotingRecordFormat.java, find: "config, Set.of()", replace: "config, pods"}
+- {rule: handover config is assigned while the agents are being removed, file: agents/AssignmentPlanner.java, find: "recorded.or(", replace: "Optional.<VotingConfig>empty().or("}
+- {rule: a reboot replaces no pod that the agent has admitted, file: core/rules/Reboot.java, find: "&& agents.unrequestedPods().contains(pod.uid())", replace: ""}
+- {rule: a reboot replaces no running pod, file: core/rules/Reboot.java, find: "c.state() == ObservedContainer.State.RUNNING", replace: "false"}
 - {rule: a node that others have lost and its Lease has not is not fenced, file: core/proof/Fencing.java, find: "s.silent(instance.node()) &&", replace: "s.lost(instance.node()) &&"}
 - {rule: who waits long before it leaves a node does so, file: core/state/GroupState.java, find: "&& !declared.failover().patient()", replace: ""}
 - {rule: an epoch that was sealed is used up, file: core/rules/ClaimReview.java, find: "if (sealed(record, claim)) {", replace: "if (false) {"}
 - {rule: a kubelet that answers has its time to stop what nobody may have halted, file: core/proof/Settlement.java, find: "!s.outlives(instance.node()) ||", replace: "true ||"}
-- {rule: only a seal of the holder itself shows that its agent lives, file: agents/AgentRegistry.java, find: "holder.filter(state -> state.sealedEpoch() >= config.epoch())", replace: "holder"}
+- {rule: only a seal of the holder itself shows that its agent lives, file: agents/AgentRegistry.java, find: "holder.filter(state -> state.sealedEpoch() >= voting.epoch())", replace: "holder"}
 - {rule: a group is suspended once its lease is lost, file: core/owners/Situation.java, find: "state.surroundings().testimony().lease().held() &&", replace: ""}
 - {rule: votes are revoked only if the group allows it, file: core/rules/Revocation.java, find: "s.declared().failover().revokesVotes() &&", replace: ""}
 - {rule: votes are revoked only if that proves the stop, file: core/rules/Revocation.java, find: "&& s.guarded(node)", replace: ""}

@@ -63,6 +63,7 @@ public final class CsiNodeServer implements AutoCloseable {
 
     private final String node;
     private final Path kubeletDirectory;
+    private final Path registrationSocket;
     private final StartGate gate;
     private final WaitingCalls waitingCalls = new WaitingCalls();
     private final NioEventLoopGroup eventLoop = new NioEventLoopGroup(1);
@@ -74,14 +75,18 @@ public final class CsiNodeServer implements AutoCloseable {
      *
      * @param kubeletDirectory the kubelet's {@code --root-dir}, which this process must see at the same path as the kubelet does
      */
-    public CsiNodeServer(String node, Path kubeletDirectory, StartGate gate) throws IOException {
+    public CsiNodeServer(String node, Path kubeletDirectory, String bootId, StartGate gate) throws IOException {
         this.node = node;
         this.kubeletDirectory = kubeletDirectory;
         this.gate = gate;
+        // The kubelet backs off from a dead socket by its path, so each boot has its own.
+        registrationSocket = kubeletDirectory
+                .resolve("plugins_registry/%s-%08x.sock".formatted(DRIVER, bootId.hashCode()));
+        deleteOtherRegistrations();
         var csiSocket = kubeletDirectory.resolve("plugins/" + DRIVER + "/csi.sock");
         // The kubelet watches plugins_registry, and learns the path of the CSI socket from the registration service.
         servers = List.of(serve(csiSocket, identityService(), nodeService()),
-                serve(registrationSocket(), registrationService(csiSocket)));
+                serve(registrationSocket, registrationService(csiSocket)));
     }
 
     private static ServerServiceDefinition identityService() {
@@ -201,14 +206,24 @@ public final class CsiNodeServer implements AutoCloseable {
         return channel;
     }
 
-    private Path registrationSocket() { return kubeletDirectory.resolve("plugins_registry/" + DRIVER + "-reg.sock"); }
+    /** Must precede this process's registration, because the kubelet forgets the driver when a registered socket disappears. */
+    private void deleteOtherRegistrations() throws IOException {
+        try (var sockets = Files.newDirectoryStream(Files.createDirectories(registrationSocket.getParent()),
+                DRIVER + "-*.sock")) {
+            for (var socket : sockets) {
+                if (!socket.equals(registrationSocket)) {
+                    Files.deleteIfExists(socket);
+                }
+            }
+        }
+    }
 
     /**
      * Makes the kubelet forget the driver. Otherwise it would try to register the driver after each of its restarts. Call this only
      * while no other agent can serve on this node.
      */
     public void deregister() throws IOException {
-        Files.deleteIfExists(registrationSocket());
+        Files.deleteIfExists(registrationSocket);
     }
 
     @Override

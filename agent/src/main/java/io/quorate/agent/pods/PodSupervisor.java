@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -48,6 +49,8 @@ public final class PodSupervisor implements StartGate {
     private volatile Map<String, Optional<Permit>> lastRead = Map.of();
     /** The same permits with the renewals that were written since. */
     private Map<String, Optional<Permit>> renewed = Map.of();
+    /** See {@link #expectRestarts}. */
+    private final Set<String> unrequested = ConcurrentHashMap.newKeySet();
     private final Path cgroupRoot;
     private final String bootId;
     private final Supplier<Duration> uptime;
@@ -109,6 +112,22 @@ public final class PodSupervisor implements StartGate {
             }
         }
         freezer.reconcile(permits.readAll());
+    }
+
+    /** Notes the assigned pods without a permit, which a reboot leaves behind. Call this before the kubelet can request a volume. */
+    public void expectRestarts() {
+        try {
+            var permitted = permits.readAll().keySet();
+            voting.assignments().stream().flatMap(a -> a.pods().stream()).filter(uid -> !permitted.contains(uid))
+                    .forEach(unrequested::add);
+        } catch (IOException e) {
+            LOG.warn("Cannot read the permits; pods may wait longer for their restart: {}", e.toString());
+        }
+    }
+
+    /** Returns those of the assignment's pods whose restart is expected, and whose volume the kubelet has not requested yet. */
+    public Set<String> unrequestedPods(Assignment assignment) {
+        return assignment.pods().stream().filter(unrequested::contains).collect(Collectors.toSet());
     }
 
     /** See {@link PodFreezer#thaws}. */
@@ -210,6 +229,7 @@ public final class PodSupervisor implements StartGate {
 
     @Override
     public OptionalLong awaitAdmission(String podUid, BooleanSupplier keepWaiting) throws InterruptedException {
+        unrequested.remove(podUid);
         var deadline = uptime.get().plus(ADMISSION_TIMEOUT);
         var permittedSince = uptime.get();
         var loggedCondition = "";

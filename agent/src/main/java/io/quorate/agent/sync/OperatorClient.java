@@ -28,6 +28,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +49,8 @@ public final class OperatorClient implements AutoCloseable {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
     /** How often a pending long poll checks whether the state that it reported is outdated. */
     private static final Duration STATE_POLL_INTERVAL = Duration.ofMillis(500);
+
+    private static final Duration MIN_POLL_DURATION = Duration.ofMillis(50);
 
     private final OperatorEndpoints endpoints;
     private final Path tokenFile;
@@ -129,16 +134,26 @@ public final class OperatorClient implements AutoCloseable {
                 .header("Authorization", "Bearer " + AtomicFile.read(tokenFile).strip())
                 .POST(BodyPublishers.ofString(Json.write(reported))).build();
         var response = client.sendAsync(request, BodyHandlers.ofString());
-        while (!response.isDone()) {
+        // The minimum keeps a series of immediate responses from using a whole CPU.
+        Thread.sleep(MIN_POLL_DURATION);
+        while (!completesWithin(response, STATE_POLL_INTERVAL)) {
             // Restart the poll to report a change at once. Also restart it when a peer stops renewing its lease: the operator may have
             // been running on that peer's node, and then no response will come.
             if (!currentState().equals(reported) || !overdue.containsAll(voting.groupsWithOverdueHolder())) {
                 response.cancel(true);
                 return;
             }
-            Thread.sleep(STATE_POLL_INTERVAL);
         }
         handle(response);
+    }
+
+    private static boolean completesWithin(Future<?> response, Duration timeout) throws InterruptedException {
+        try {
+            var _ = response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException _) {
+            // The caller reports a failure when it reads the result.
+        }
+        return response.isDone();
     }
 
     private void handle(CompletableFuture<HttpResponse<String>> completed) throws IOException, InterruptedException {
@@ -206,7 +221,7 @@ public final class OperatorClient implements AutoCloseable {
                 enforced.filter(h -> now.compareTo(h.expiresAt()) < 0).isPresent(), podUids(started, epoch, true),
                 podUids(started, epoch, false), voting.votedFor(groupUid).map(Member::node).orElse(""),
                 voting.sealedEpoch(groupUid), unreleased.map(h -> h.reachesMajority(now)).orElse(null),
-                pods.revokedPods(assignment), pods.thaws(groupUid).orElse(null));
+                pods.revokedPods(assignment), pods.thaws(groupUid).orElse(null), pods.unrequestedPods(assignment));
     }
 
     /** @param guarded true to select the pods that are frozen when the lease of this epoch expires, false to select the others */

@@ -30,6 +30,7 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,7 +86,7 @@ class CsiNodeServerTest {
     }
 
     @BeforeEach
-    void start() throws IOException { server = new CsiNodeServer("w1", kubelet, new FakeGate()); }
+    void start() throws IOException { server = new CsiNodeServer("w1", kubelet, "boot-1", new FakeGate()); }
 
     @AfterEach
     void stop() {
@@ -103,7 +104,9 @@ class CsiNodeServerTest {
 
     private Path csiSocket() { return kubelet.resolve("plugins/quorate.io/csi.sock"); }
 
-    private Path registrationSocket() { return kubelet.resolve("plugins_registry/quorate.io-reg.sock"); }
+    private Path registrationSocket() {
+        return kubelet.resolve("plugins_registry/quorate.io-%08x.sock".formatted("boot-1".hashCode()));
+    }
 
     private Path volume() {
         return kubelet.resolve("pods/" + POD_UID + "/volumes/kubernetes.io~csi/quorate/mount");
@@ -256,8 +259,20 @@ class CsiNodeServerTest {
     }
 
     @Test
+    void after_a_reboot_a_new_registration_socket_replaces_the_earlier_ones() throws IOException {
+        var directory = registrationSocket().getParent();
+        var ofLastRelease = Files.createFile(directory.resolve("quorate.io-reg.sock"));
+        var ofAnotherDriver = Files.createFile(directory.resolve("example.com-reg.sock"));
+
+        try (var _ = new CsiNodeServer("w1", kubelet, "boot-2", new FakeGate()); var sockets = Files.list(directory)) {
+            assertThat(sockets).hasSize(2).contains(ofAnotherDriver).doesNotContain(registrationSocket(),
+                    ofLastRelease);
+        }
+    }
+
+    @Test
     void a_successor_takes_over_the_sockets() throws IOException {
-        try (var _ = new CsiNodeServer("w2", kubelet, new FakeGate())) {
+        try (var _ = new CsiNodeServer("w2", kubelet, "boot-1", new FakeGate())) {
             assertThat(nodeId()).isEqualTo("w2");
 
             server.close();

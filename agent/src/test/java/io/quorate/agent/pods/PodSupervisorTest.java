@@ -491,4 +491,18 @@ class PodSupervisorTest {
 
         assertThat(service.leaseHolder(GROUP).orElseThrow().released()).isFalse();
     }
+
+    @Test
+    void a_pod_without_a_permit_is_unrequested_until_the_kubelet_asks_for_it() throws Exception {
+        startCluster();
+        var supervisor = supervisors.getFirst();
+        var assignment = voting.getFirst().assignment(GROUP).orElseThrow();
+        assertThat(supervisor.unrequestedPods(assignment)).as("assigned after the agent started").isEmpty();
+
+        supervisor.expectRestarts();
+        assertThat(supervisor.unrequestedPods(assignment)).isNotEmpty().isEqualTo(assignment.pods());
+
+        var _ = supervisor.awaitAdmission(assignment.pods().iterator().next(), () -> false);
+        assertThat(supervisor.unrequestedPods(assignment)).isEmpty();
+    }
 }

@@ -2,6 +2,7 @@ package io.quorate.port.objects;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.quorate.port.AdmissionApi;
 import java.util.Optional;
 
@@ -13,6 +14,7 @@ import java.util.Optional;
 public final class AgentCsiDriver {
 
     private static final String NAME = "quorate.io";
+    private static final String VOLUME_NAME = "quorate-votes";
     /** The admission policy quorate-votes reads this annotation too. */
     private static final String ANNOTATION = "quorate.io/agents";
     private static final String ENABLED = "heard";
@@ -36,6 +38,15 @@ public final class AgentCsiDriver {
     public static boolean hasAgentVolume(Pod pod) {
         return pod.getSpec().getVolumes().stream().anyMatch(AgentCsiDriver::isAgentVolume);
     }
+
+    /** The kubelet ignores a volume that no container mounts. Admission always adds the mount, under the volume's usual name. */
+    public static boolean mountsAgentVolume(Pod pod) {
+        return pod.getSpec().getVolumes().stream().anyMatch(v -> isAgentVolume(v) && VOLUME_NAME.equals(v.getName()))
+                && pod.getSpec().getContainers().stream().flatMap(c -> c.getVolumeMounts().stream())
+                        .anyMatch(AgentCsiDriver::isAgentMount);
+    }
+
+    static boolean isAgentMount(VolumeMount mount) { return VOLUME_NAME.equals(mount.getName()); }
 
     public static boolean isAgentVolume(Volume volume) {
         return Optional.ofNullable(volume.getCsi()).filter(c -> NAME.equals(c.getDriver())).isPresent();

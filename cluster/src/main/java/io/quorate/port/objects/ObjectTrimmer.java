@@ -63,7 +63,7 @@ public final class ObjectTrimmer {
         container.setCommand(List.of());
         container.setArgs(List.of());
         container.setPorts(List.of());
-        container.setVolumeMounts(List.of());
+        container.setVolumeMounts(container.getVolumeMounts().stream().filter(AgentCsiDriver::isAgentMount).toList());
         container.setLivenessProbe(null);
         container.setReadinessProbe(null);
         container.setStartupProbe(null);

@@ -277,8 +277,9 @@ public final class StartBlockers {
     /** Why the gate of a pod that is admitted already is not opened. */
     private static Optional<Refusal> unopened(Situation s, Resource resource) {
         return Lists.find(s.record().unsettled(resource.name()), i -> s.record().rightful(i)
-                && s.pod(i).filter(p -> p.gate() && !p.deleted()).isPresent()).flatMap(s::pod)
-                .flatMap(p -> otherGates(what(resource), p).or(() -> unserved(s, what(resource))));
+                && s.pod(i).filter(p -> p.gate() && !p.deleted()).isPresent())
+                .flatMap(i -> otherGates(what(resource), s.pod(i).orElseThrow()).or(() -> unserved(s, what(resource)))
+                        .or(() -> VotingRecordUpdates.awaitedConfirmation(s, i)));
     }
 
     static List<ObservedPod> candidates(Situation s, Resource resource) {

@@ -214,15 +214,21 @@ public final class Starting {
         if (!pod.get().heldNow()) {
             return List.of(hold(pod.get(), "its finalizer is missing"));
         }
+        if (VotingRecordUpdates.awaitedConfirmation(s, instance).isPresent()) {
+            // The status is written meanwhile.
+            return s.state().shownEpoch() < claim.get().epoch() ? List.of(showEpoch(claim.get())) : List.of();
+        }
         return List.of(shown(s, claim.get(), new Step.OpenGate(pod.get(), claim.get().node(), claim.get().epoch(),
                 "the node is claimed under epoch " + claim.get().epoch())));
     }
 
     /** Nothing runs under an epoch that the record alone knows. */
     private static Step shown(Situation s, Claim claim, Step next) {
-        return s.state().shownEpoch() < claim.epoch()
-                ? new Step.ShowEpoch(claim.epoch(), "the status must show the epoch before a pod runs under it")
-                : next;
+        return s.state().shownEpoch() < claim.epoch() ? showEpoch(claim) : next;
+    }
+
+    private static Step showEpoch(Claim claim) {
+        return new Step.ShowEpoch(claim.epoch(), "the status must show the epoch before a pod runs under it");
     }
 
     /** With what makes the pods that may run now: a resource may name another workload later. */

@@ -2,7 +2,6 @@ package io.quorate.core.rules;
 
 import io.quorate.core.owners.Situation;
 import io.quorate.core.proof.Sequence;
-import io.quorate.core.record.Claim;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Instance;
 import io.quorate.core.state.ObservedPod;
@@ -51,15 +50,19 @@ public final class Stopping {
                 steps.add(new Step.DeletePod(pod, why(s)));
             }
         } else if (!pod.deleted() && s.record().rightful(instance) && !s.contradictory()) {
-            replacementReason(s, pod).ifPresent(reason -> steps.add(new Step.DeletePod(pod, reason)));
+            replacementReason(s, instance, pod).ifPresent(reason -> steps.add(new Step.DeletePod(pod, reason)));
         }
     }
 
-    /** Returns why a pod that has the right to run will never run again, or empty if it can. */
-    private static Optional<String> replacementReason(Situation s, ObservedPod pod) {
+    /** Returns why a pod that has the right to run is replaced, or empty if it is not. */
+    private static Optional<String> replacementReason(Situation s, Instance instance, ObservedPod pod) {
         if (pod.terminal()) {
             return Optional.of("Ended: its containers have terminated; its controller"
                     + " recreates it unless its work is complete");
+        }
+        if (Reboot.awaitsMountRetry(s, instance, pod)) {
+            return Optional.of(
+                    "Rebooted: the kubelet delays its next attempt to mount the agent's volume, so a new pod starts sooner");
         }
         return s.state().surroundings().testimony().revokedPods().contains(pod.uid())
                 ? Optional.of(

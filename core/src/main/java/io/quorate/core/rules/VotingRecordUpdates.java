@@ -6,8 +6,12 @@ import io.quorate.core.record.Instance;
 import io.quorate.core.record.VotingRecord;
 import io.quorate.core.state.AgentObservations;
 import io.quorate.core.step.Change;
+import io.quorate.core.step.Refusal;
 import io.quorate.core.step.Step;
+import io.quorate.core.voting.VotingConfig;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -34,14 +38,16 @@ final class VotingRecordUpdates {
                 || recorded.filter(voting -> isGuardLost(record, voting, observations)).isPresent()) {
             return record.under(VotingRecord.withdrawn(record.epoch()));
         }
-        return observations.guarded().filter(g -> g.epoch() == record.epoch()).map(g -> withGuardedPods(record, recorded
-                .filter(b -> b.config().equals(g.config())).map(VotingRecord::pods).orElse(Set.of()), g))
-                .orElse(record);
+        return observations.guarded().filter(g -> g.epoch() == record.epoch())
+                .map(reported -> withGuardedPods(s, record, recorded, reported)).orElse(record);
     }
 
-    /** The agent also reports a pod that has stopped as unguarded, until the kubelet has unmounted its volume. */
+    /**
+     * The agent also reports a pod as unguarded if it has stopped and its volume is still mounted, or if it still runs under a previous
+     * config.
+     */
     private static boolean isGuardLost(GroupRecord record, VotingRecord voting, AgentObservations observations) {
-        return record.unsettled().stream().map(Instance::podUid)
+        return voting.previousConfigs().isEmpty() && record.unsettled().stream().map(Instance::podUid)
                 .anyMatch(pod -> voting.pods().contains(pod) && observations.unguardedPods().contains(pod));
     }
 
@@ -64,14 +70,66 @@ final class VotingRecordUpdates {
         };
     }
 
-    /** Adds newly guarded pods. Pods that have stopped are dropped too, but do not cause a write on their own. */
-    private static GroupRecord withGuardedPods(GroupRecord record, Set<String> recordedPods, VotingRecord reported) {
+    /**
+     * Adds the pods that the agent guards or will guard, and drops the previous configs once no pod runs under them. Pods that have
+     * stopped are dropped too, but do not cause a write on their own.
+     */
+    private static GroupRecord withGuardedPods(Situation s, GroupRecord record, Optional<VotingRecord> recorded,
+            VotingRecord reported) {
         var unsettledPods = record.unsettled().stream().map(Instance::podUid).collect(Collectors.toSet());
+        var confirmed = recorded.filter(voting -> voting.config().equals(reported.config()));
+        var recordedPods = new HashSet<>(confirmed.map(VotingRecord::pods).orElse(Set.of()));
+        recordedPods.retainAll(unsettledPods);
         var pods = new HashSet<>(recordedPods);
         pods.addAll(reported.pods());
+        record.unsettled(i -> record.rightful(i) && needsAdmission(s, i)).forEach(i -> pods.add(i.podUid()));
         pods.retainAll(unsettledPods);
-        return recordedPods.containsAll(pods)
+        var previousConfigs = confirmed.filter(_ -> !reported.pods().containsAll(recordedPods))
+                .map(VotingRecord::previousConfigs)
+                .orElse(List.of());
+        var unchanged = pods.equals(recordedPods) && confirmed.equals(recorded)
+                && previousConfigs.equals(recorded.map(VotingRecord::previousConfigs).orElse(List.of()));
+        return unchanged
                 ? record
-                : record.under(new VotingRecord(reported.epoch(), reported.config(), pods));
+                : record.under(new VotingRecord(reported.epoch(), reported.config(), pods, previousConfigs));
+    }
+
+    /** Returns whether the pod has never been bound, and cannot start before the agent has admitted it. */
+    private static boolean needsAdmission(Situation s, Instance instance) {
+        var agents = s.state().surroundings().testimony();
+        return s.pod(instance).filter(pod -> pod.gate() && !pod.deleted()).isPresent()
+                && agents.podsWithAgentVolume().contains(instance.podUid())
+                && !agents.unguardedPods().contains(instance.podUid());
+    }
+
+    /**
+     * Returns why a gated pod waits for its agent to confirm the voting config. If its node is lost meanwhile, the closed gate proves
+     * that it never ran. The wait lasts long enough to detect such a node, and the pod then starts without being recorded.
+     */
+    static Optional<Refusal> awaitedConfirmation(Situation s, Instance instance) {
+        var record = s.record();
+        var deadline = instance.since().plus(s.state().grace()).plus(s.state().downAfter());
+        var waits = s.state().surroundings().testimony().freshConfig().isPresent() && !record.withoutVotes()
+                && needsAdmission(s, instance) && record.mandate().filter(voting -> voting.guards(instance)).isEmpty();
+        return waits && deadline.isAfter(s.state().now())
+                ? Optional.of(Refusal.until("Start of " + instance.resource(), "Waiting",
+                        instance.pod() + " waits until the agent on " + instance.node()
+                                + " has confirmed the group's voters.",
+                        deadline))
+                : Optional.empty();
+    }
+
+    /**
+     * Carries the guarded pods over to the epoch that {@code next} begins on the same node. This requires that the agent confirms the
+     * recorded config, so that it cannot have another one for the new epoch.
+     */
+    static GroupRecord withNewVoters(Situation s, GroupRecord next) {
+        var agents = s.state().surroundings().testimony();
+        return s.record().mandate()
+                .filter(voting -> agents.guarded().filter(g -> g.config().equals(voting.config())).isPresent())
+                .flatMap(voting -> agents.freshConfig().map(fresh -> new VotingRecord(next.epoch(),
+                        Optional.of(new VotingConfig(next.epoch(), fresh.voters(), fresh.timing())), voting.pods(),
+                        voting.configs())))
+                .map(next::under).orElse(next);
     }
 }

@@ -16,15 +16,17 @@ import java.util.Set;
  *     lease expires
  * @param unguardedPods the UIDs of the pods on the active node that this lease does not guard
  * @param revokedPods the UIDs of the admitted pods that the active node's agent never lets run again
+ * @param unrequestedPods the UIDs of the admitted pods for whose volume the active node's agent has waited since it started
  * @param withdrawal the reason why the group must run without votes, if there is one
  * @param votersOutdated whether a new epoch would have other voters, for example because the owners have changed or one
  *     has lost its disk
+ * @param freshConfig the config that the group would get if its epoch began now; empty if it would run without votes
  * @param isolatedNodes the nodes that ran the group and lost the lease without reporting it. They are partitioned or
  *     down
  * @param unavailableAgents the error of each node whose agent cannot serve the group; empty text if the agent has not
  *     synced recently
  * @param allAgentsAvailable whether every node of the group has a working agent, and the agents are not being removed
- * @param podHasAgentVolume whether a pod of the group has the agent's CSI volume. A pod that was created before the
+ * @param podsWithAgentVolume the UIDs of the group's pods that mount the agent's CSI volume. A pod that was created before the
  *     agents were installed does not
  * @param sealableConfig the recorded config, if enough of its voters report a free vote to seal it
  * @param votesFreeFor how long those votes have not been renewed; zero if unknown
@@ -33,9 +35,10 @@ import java.util.Set;
  * @param lease the state of the quorum lease under the recorded config
  */
 public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded, Set<String> unguardedPods,
-        Set<String> revokedPods, Optional<Withdrawal> withdrawal,
-        boolean votersOutdated, Set<String> isolatedNodes, Map<String, String> unavailableAgents,
-        boolean allAgentsAvailable, boolean podHasAgentVolume,
+        Set<String> revokedPods, Set<String> unrequestedPods, Optional<Withdrawal> withdrawal,
+        boolean votersOutdated, Optional<VotingConfig> freshConfig, Set<String> isolatedNodes,
+        Map<String, String> unavailableAgents,
+        boolean allAgentsAvailable, Set<String> podsWithAgentVolume,
         Optional<VotingConfig> sealableConfig,
         Duration votesFreeFor, boolean sealRequested, Optional<VotingConfig> sealedConfig, Lease lease) {
 
@@ -58,30 +61,38 @@ public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded,
 
     /** The value when there are no agents, or none has synced yet. */
     public static final AgentObservations NONE = new AgentObservations(0, Optional.empty(), Set.of(), Set.of(),
+            Set.of(),
             Optional.empty(),
-            false, Set.of(),
-            Map.of(), false, false, Optional.empty(), Duration.ZERO, false, Optional.empty(), Lease.UNKNOWN);
+            false, Optional.empty(), Set.of(), Map.of(), false, Set.of(), Optional.empty(), Duration.ZERO, false,
+            Optional.empty(), Lease.UNKNOWN);
 
-    public AgentObservations withAgentVolume(boolean hasAgentVolume) {
-        return new AgentObservations(newerEpoch, guarded, unguardedPods, revokedPods, withdrawal, votersOutdated,
-                isolatedNodes,
-                unavailableAgents, allAgentsAvailable, hasAgentVolume, sealableConfig,
+    public AgentObservations withAgentVolume(Set<String> pods) {
+        return new AgentObservations(newerEpoch, guarded, unguardedPods, revokedPods, unrequestedPods, withdrawal,
+                votersOutdated,
+                freshConfig, isolatedNodes,
+                unavailableAgents, allAgentsAvailable, pods, sealableConfig,
                 votesFreeFor,
                 sealRequested, sealedConfig, lease);
     }
 
     /** These observations without the duration that grows by itself. Any other change triggers a reconciliation. */
     public AgentObservations reconcileTriggers() {
-        return new AgentObservations(newerEpoch, guarded, unguardedPods, revokedPods, withdrawal, votersOutdated,
-                isolatedNodes,
-                unavailableAgents, allAgentsAvailable, podHasAgentVolume, sealableConfig, Duration.ZERO, sealRequested,
+        return new AgentObservations(newerEpoch, guarded, unguardedPods, revokedPods, unrequestedPods, withdrawal,
+                votersOutdated,
+                freshConfig, isolatedNodes,
+                unavailableAgents, allAgentsAvailable, podsWithAgentVolume, sealableConfig, Duration.ZERO,
+                sealRequested,
                 sealedConfig, lease);
     }
 
     public AgentObservations {
         unguardedPods = Set.copyOf(unguardedPods);
         revokedPods = Set.copyOf(revokedPods);
+        unrequestedPods = Set.copyOf(unrequestedPods);
         isolatedNodes = Set.copyOf(isolatedNodes);
+        podsWithAgentVolume = Set.copyOf(podsWithAgentVolume);
         unavailableAgents = Map.copyOf(unavailableAgents);
     }
+
+    public boolean podHasAgentVolume() { return !podsWithAgentVolume.isEmpty(); }
 }

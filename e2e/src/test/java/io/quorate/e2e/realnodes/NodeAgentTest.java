@@ -193,6 +193,27 @@ class NodeAgentTest {
         assertThat(story.writes().last().uid()).isEqualTo(last.uid());
     }
 
+    @Test
+    void after_a_reboot_a_pod_does_not_wait_for_the_kubelets_back_off() {
+        var before = story.beginsByVotes();
+        story.awaitVotes();
+        var node = story.node(1);
+
+        node.powerOff();
+        node.boot();
+        node.startByHand("until pkill -STOP -f 'io.quorate.agent.[M]ain'; do sleep 0.05; done");
+        story.until(
+                "the kubelet has failed to mount the volume six times, and waits 16 s", () -> story
+                        .kubectl("get", "events",
+                                "--field-selector=reason=FailedMount", "-o", "jsonpath={.items[*].count}")
+                        .matches("[6-9]"));
+        node.signal("CONT", "io.quorate.agent.[M]ain");
+
+        story.awaitAnother(before);
+        assertThat(story.instance().getSpec().getNodeName()).isEqualTo(node.name());
+        assertThat(story.kubectl("get", "events")).contains("Rebooted: the kubelet delays");
+    }
+
     /** Simulates a firewall that blocks the traffic between agents and nothing else. */
     @Test
     void a_group_keeps_running_without_votes_if_its_agents_reach_only_the_operator() {

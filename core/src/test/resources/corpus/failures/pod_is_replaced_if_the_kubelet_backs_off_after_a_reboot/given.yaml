@@ -1,0 +1,5 @@
+story: "The node has rebooted and its agent is back, but the kubelet has not asked it for the volume again."
+group: {nodes: [n202, n208, n214]}
+record: {epoch: 1, claim: held n202, instances: ["db-0 on n202, restarts 1"], votes: [db-0]}
+pods: {db-0: "on n202, held, epoch 1"}
+agents: [there, awaited, confirmed, unrequested db-0, lease held]
