@@ -17,8 +17,10 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
@@ -32,7 +34,7 @@ public final class DatabaseCluster implements AutoCloseable {
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4");
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     /** Quorate distrusts owners that have been up for less than {@code operator.nodeDownAfter}. */
-    private static final Duration CALM = Duration.ofSeconds(20);
+    public static final Duration CALM = Duration.ofSeconds(20);
     /** Long enough for Kubernetes, too, to give up on a node. */
     private static final Duration KUBELET_OUTAGE = Duration.ofSeconds(60);
 
@@ -46,6 +48,7 @@ public final class DatabaseCluster implements AutoCloseable {
     private final Deque<Runnable> cleanup = new ArrayDeque<>();
     private ControlPlane plane;
     private List<RealNode> owners;
+    private RealNode clientNode;
     private Groups groups;
     private Postgres postgres;
 
@@ -94,41 +97,45 @@ public final class DatabaseCluster implements AutoCloseable {
                 () -> plane.kubectl("get", "csidriver", "quorate.io", "-o", "yaml").contains("agents: heard"));
         owners = nodes.subList(0, nodes.size() - 1);
         groups = new Groups(plane.client(), Postgres.NAMESPACE);
-        postgres = new Postgres(plane, programs, owners, nodes.getLast());
+        clientNode = nodes.getLast();
+        postgres = new Postgres(plane, programs, owners, clientNode);
     }
 
     /**
      * Injects a failure into the healthy cluster, waits for its outcome, and repairs it.
      *
+     * @param calm how long the cluster stays healthy before the failure
      * @param apiServerOutage how long {@link Failure#API_SERVER_DOWN} lasts
      */
-    public Result play(Failure failure, Duration apiServerOutage) {
+    public Result play(Failure failure, Duration calm, Duration apiServerOutage) {
         awaitHealthy();
         var activeName = groups.activeNode(Postgres.GROUP);
         var active = owners.stream().filter(node -> node.name().equals(activeName)).findFirst().orElseThrow();
         var others = owners.stream().filter(node -> !node.equals(active)).toList();
-        setOwners(failure == Failure.POWER_OFF_WITH_VOTER ? List.of(others.getFirst()) : List.of());
+        var voters = failure == Failure.POWER_OFF_WITH_VOTER ? List.of(others.getFirst()) : List.<RealNode>of();
+        setNodes(owners.stream().filter(node -> !voters.contains(node)).toList(), voters);
         awaitHealthy();
-        awaitCommitsAfter(Instant.now().plus(CALM));
+        awaitCommitsAfter(Instant.now().plus(calm));
 
         var pod = instanceUid();
         var firstRow = postgres.acknowledged().size() - 1;
         var failedAt = Instant.now();
-        failure.inject(plane, active, others);
+        failure.inject(this, active, others);
         var problems = new LinkedHashSet<String>();
-        if (failure.moves()) {
-            awaitFailover(activeName, problems);
-        } else {
-            awaitCommitsAfter(failedAt.plus(failure == Failure.API_SERVER_DOWN ? apiServerOutage : KUBELET_OUTAGE));
+        switch (failure.outcome()) {
+            case MOVES -> awaitService(node -> !node.equals(activeName), problems);
+            case RECOVERS -> awaitService(_ -> true, problems);
+            case STAYS ->
+                awaitCommitsAfter(failedAt.plus(failure == Failure.API_SERVER_DOWN ? apiServerOutage : KUBELET_OUTAGE));
         }
         if (failure == Failure.POWER_OFF_WITH_VOTER
                 && !groups.activeNode(Postgres.GROUP).equals(others.getLast().name())) {
             problems.add("the voter runs the group");
         }
-        failure.undo(plane, active);
+        failure.undo(this, active);
         owners.forEach(RealNode::repair);
         awaitHealthy();
-        if (!failure.moves() && !instanceUid().equals(pod)) {
+        if (failure.outcome() == Failure.Outcome.STAYS && !instanceUid().equals(pod)) {
             problems.add("the instance was replaced");
         }
         postgres.lostRows().stream().findFirst()
@@ -137,20 +144,32 @@ public final class DatabaseCluster implements AutoCloseable {
         return result(firstRow, failedAt, problems);
     }
 
-    private void setOwners(List<RealNode> voters) {
-        var hosts = owners.stream().filter(node -> !voters.contains(node)).map(RealNode::name).toList();
-        var voterNames = voters.stream().map(RealNode::name).toList();
-        plane.kubectl("-n", Postgres.NAMESPACE, "patch", "resourcegroup", Postgres.GROUP, "--type=merge", "-p",
-                "spec: {nodes: %s, quorum: {voters: %s}}".formatted(hosts, voterNames));
+    /** Returns the node to which the group's pod is bound, as soon as that is one of the given ones. */
+    RealNode awaitPodOn(List<RealNode> nodes) {
+        return Awaitility.await("the pod is bound").atMost(TIMEOUT).pollInterval(Duration.ofMillis(20))
+                .ignoreExceptions().until(() -> {
+                    var bound = groups.pods(Postgres.GROUP).getFirst().getSpec().getNodeName();
+                    return nodes.stream().filter(node -> node.name().equals(bound)).findFirst();
+                }, Optional::isPresent).orElseThrow();
     }
 
-    private void awaitFailover(String from, Set<String> problems) {
-        await("the group has left " + from, () -> {
+    RealNode clientNode() { return clientNode; }
+
+    void setNodes(List<RealNode> hosts, List<RealNode> voters) {
+        plane.kubectl("-n", Postgres.NAMESPACE, "patch", "resourcegroup", Postgres.GROUP, "--type=merge", "-p",
+                "spec: {nodes: %s, quorum: {voters: %s}}".formatted(hosts.stream().map(RealNode::name).toList(),
+                        voters.stream().map(RealNode::name).toList()));
+    }
+
+    private void awaitService(Predicate<String> isExpectedNode, Set<String> problems) {
+        var since = Instant.now();
+        await("the group serves again", () -> {
             if (groups.status(Postgres.GROUP, "Stalled").equals("True")) {
                 problems.add("the group asked for a person: " + groups.message(Postgres.GROUP, "Stalled"));
             }
             return groups.status(Postgres.GROUP, "Ready").equals("True")
-                    && !groups.activeNode(Postgres.GROUP).equals(from);
+                    && isExpectedNode.test(groups.activeNode(Postgres.GROUP))
+                    && Postgres.timeOf(postgres.acknowledged().getLast()).isAfter(since);
         });
         awaitCommitsAfter(Instant.now());
     }

@@ -1,47 +1,80 @@
 package io.quorate.e2e.bench;
 
-import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.realnode.RealNode;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 
-/** The failures of {@code e2e/bench outage}. */
+/** The failures of {@code e2e/bench outage} and {@code e2e/bench soak}. */
 public enum Failure {
-    CUT("The active node is cut off", true), POWER_OFF("The active node loses power", true), DRAIN(
-            "The active node is drained", true), KUBELET_DIES("The active node's kubelet dies", true), KUBELET_HANGS(
-                    "The active node's kubelet hangs",
-                    true), API_SERVER_UNREACHABLE("The active node loses only the API server", true), CONTAINERD_HANGS(
-                            "containerd hangs, and the instance dies",
-                            true), POWER_OFF_AND_STALL("Power cut, and the API server stalls for 8 s",
-                                    true), POWER_OFF_WITH_VOTER("Power cut, with two nodes and a voter",
-                                            true), OTHER_KUBELETS_DIE("The kubelets of both other owners die",
-                                                    false), ALL_KUBELETS_DIE("All kubelets stop",
-                                                            false), API_SERVER_DOWN("The API server is down", false);
+    /** Its processes keep running. */
+    CUT("The active node is cut off", Outcome.MOVES),
+    /** The node stays off until the group serves elsewhere. */
+    POWER_OFF("The active node loses power", Outcome.MOVES),
+    /** An operator on that node is evicted too. */
+    DRAIN("The active node is drained", Outcome.MOVES),
+    /** The kubelet starts again before the other nodes' votes are free. */
+    REBOOT("The active node reboots in 5 s", Outcome.RECOVERS),
+    /** The agent keeps its votes until they are revoked. */
+    KUBELET_DIES("The active node's kubelet dies", Outcome.MOVES),
+    /** Its connections stay open. */
+    KUBELET_HANGS("The active node's kubelet hangs", Outcome.MOVES),
+    /** The node still reaches its peers and the client. */
+    API_SERVER_UNREACHABLE("The active node loses only the API server", Outcome.MOVES),
+    /** The pod's status keeps saying that it is ready. */
+    CONTAINERD_HANGS("containerd hangs, and the instance dies", Outcome.MOVES),
+    /** As if the node had also run the leader of etcd. */
+    POWER_OFF_AND_STALL("Power cut, and the API server stalls for 8 s", Outcome.MOVES),
+    /** The third node is listed in {@code spec.quorum.voters}. */
+    POWER_OFF_WITH_VOTER("Power cut, with two nodes and a voter", Outcome.MOVES),
+    /** The group moves, and its next node is lost as soon as the pod is bound there. */
+    POWER_OFF_AT_NEW_EPOCH("Power cut just as the group gets a new epoch", Outcome.MOVES),
+    /** The active node never learns of the epoch in which a voter is replaced. */
+    POWER_OFF_AT_NEW_VOTERS("Power cut just as the group gets new voters", Outcome.MOVES),
+    /** Their agents keep voting. */
+    OTHER_KUBELETS_DIE("The kubelets of both other owners die", Outcome.STAYS),
+    /** All agents keep voting. */
+    ALL_KUBELETS_DIE("All kubelets stop", Outcome.STAYS),
+    /** The operators lose their leadership too. */
+    API_SERVER_DOWN("The API server is down", Outcome.STAYS);
+
+    /** What must become of the group. */
+    enum Outcome {
+        /** It fails over. */
+        MOVES,
+        /** It serves again, on any node. */
+        RECOVERS,
+        /** The same instance keeps running. */
+        STAYS
+    }
 
     private static final Duration STALL = Duration.ofSeconds(8);
+    private static final Duration BOOT = Duration.ofSeconds(5);
 
     private final String description;
-    private final boolean moves;
+    private final Outcome outcome;
 
-    Failure(String description, boolean moves) {
+    Failure(String description, Outcome outcome) {
         this.description = description;
-        this.moves = moves;
+        this.outcome = outcome;
     }
 
     public String description() { return description; }
 
-    /** Returns whether the group must fail over. Otherwise the same instance must keep running. */
-    public boolean moves() {
-        return moves;
-    }
+    Outcome outcome() { return outcome; }
 
     /** @param others the two other owners */
-    void inject(ControlPlane plane, RealNode active, List<RealNode> others) {
+    void inject(DatabaseCluster cluster, RealNode active, List<RealNode> others) {
+        var plane = cluster.plane();
         switch (this) {
             case CUT -> active.linkDown();
             case POWER_OFF, POWER_OFF_WITH_VOTER -> active.powerOff();
             case DRAIN -> plane.kubectl("drain", active.name(), "--ignore-daemonsets", "--delete-emptydir-data");
+            case REBOOT -> {
+                active.powerOff();
+                Awaitility.await().pollDelay(BOOT).until(() -> true);
+                active.boot();
+            }
             case KUBELET_DIES -> active.killKubelet();
             case KUBELET_HANGS -> active.shell("pkill -STOP -x kubelet");
             case API_SERVER_UNREACHABLE -> active.mute();
@@ -56,6 +89,15 @@ public enum Failure {
                 }
                 active.powerOff();
             }
+            case POWER_OFF_AT_NEW_EPOCH -> {
+                plane.kubectl("cordon", active.name());
+                plane.client().pods().inNamespace(Postgres.NAMESPACE).delete();
+                cluster.awaitPodOn(others).powerOff();
+            }
+            case POWER_OFF_AT_NEW_VOTERS -> {
+                active.powerOff();
+                cluster.setNodes(List.of(active, others.getFirst()), List.of(cluster.clientNode()));
+            }
             case OTHER_KUBELETS_DIE -> others.forEach(RealNode::killKubelet);
             case ALL_KUBELETS_DIE -> {
                 active.killKubelet();
@@ -66,12 +108,13 @@ public enum Failure {
     }
 
     /** Undoes what {@link RealNode#repair} does not. */
-    void undo(ControlPlane plane, RealNode active) {
+    void undo(DatabaseCluster cluster, RealNode active) {
         switch (this) {
-            case DRAIN -> plane.kubectl("uncordon", active.name());
+            case DRAIN, POWER_OFF_AT_NEW_EPOCH -> cluster.plane().kubectl("uncordon", active.name());
             case KUBELET_HANGS, CONTAINERD_HANGS -> active.shell("pkill -CONT -x 'kubelet|containerd'");
-            case API_SERVER_DOWN -> plane.startApiServer();
-            case CUT, POWER_OFF, POWER_OFF_WITH_VOTER, POWER_OFF_AND_STALL, KUBELET_DIES, API_SERVER_UNREACHABLE,
+            case API_SERVER_DOWN -> cluster.plane().startApiServer();
+            case CUT, POWER_OFF, REBOOT, POWER_OFF_WITH_VOTER, POWER_OFF_AND_STALL, POWER_OFF_AT_NEW_VOTERS,
+                    KUBELET_DIES, API_SERVER_UNREACHABLE,
                     OTHER_KUBELETS_DIE, ALL_KUBELETS_DIE ->
                 {
                 }

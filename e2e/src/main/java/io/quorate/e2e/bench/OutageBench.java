@@ -5,41 +5,24 @@ import io.quorate.e2e.narrate.DemoStory;
 import io.quorate.e2e.narrate.Timeline;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
-/** {@code e2e/bench outage}: how long a client of PostgreSQL cannot commit after each failure. */
+/** {@code e2e/bench outage} and {@code soak}: how long a client of PostgreSQL cannot commit after each failure. */
 public final class OutageBench implements DemoStory {
 
-    private static final Duration API_SERVER_OUTAGE = Duration.ofMinutes(10);
+    private static final String ROW = "%-46s %-5s %-18s %s";
 
-    /** @param runs how often each failure is played */
-    public record Selection(int runs, List<Failure> failures) {
-
-        /** Parses the first argument of the form {@code outage=RUNS[,FAILURE...]}, if there is one. The script has validated it. */
-        public static Optional<Selection> parse(List<String> arguments) {
-            return arguments.stream().filter(a -> a.startsWith("outage=")).findFirst()
-                    .map(a -> List
-                            .of(a.substring("outage=".length()).toUpperCase(Locale.ROOT).replace('-', '_').split(",")))
-                    .map(words -> new Selection(Integer.parseInt(words.getFirst()),
-                            words.size() == 1
-                                    ? List.of(Failure.values())
-                                    : words.stream().skip(1).map(Failure::valueOf).toList()));
-        }
-    }
-
-    private final Selection selection;
+    private final FailureSchedule schedule;
     private final DatabaseCluster cluster;
     private final Timeline timeline;
     private final Check check;
     private final List<String> rows = new ArrayList<>();
 
     /** @param cluster is closed with this benchmark */
-    public OutageBench(Selection selection, DatabaseCluster cluster, Timeline timeline) {
-        this.selection = selection;
+    public OutageBench(FailureSchedule schedule, DatabaseCluster cluster, Timeline timeline) {
+        this.schedule = schedule;
         this.cluster = cluster;
         this.timeline = timeline;
         check = new Check(timeline, () -> {});
@@ -47,20 +30,24 @@ public final class OutageBench implements DemoStory {
 
     @Override
     public List<String> play() {
-        rows.add("%-46s %-18s %s".formatted("failure", "outage", "serves elsewhere after"));
-        for (var failure : selection.failures()) {
-            var results = Stream.generate(() -> playOnce(failure)).limit(selection.runs()).toList();
-            rows.add("%-46s %-18s %s".formatted(failure.description(),
-                    medianAndWorst(results, DatabaseCluster.Result::outage),
-                    failure.moves() ? medianAndWorst(results, DatabaseCluster.Result::servedAfter) : "stays"));
-        }
+        var results = new EnumMap<Failure, List<DatabaseCluster.Result>>(Failure.class);
+        schedule.rounds().forEach(
+                round -> results.computeIfAbsent(round.failure(), _ -> new ArrayList<>()).add(playOnce(round)));
+        rows.add(ROW.formatted("failure", "runs", "outage", "serves again after"));
+        results.forEach((failure,
+                runs) -> rows.add(ROW.formatted(failure.description(), runs.size(),
+                        medianAndWorst(runs, DatabaseCluster.Result::outage),
+                        failure.outcome() == Failure.Outcome.STAYS
+                                ? "stays"
+                                : medianAndWorst(runs, DatabaseCluster.Result::servedAfter))));
         rows.add(cluster.commits() + " commits were acknowledged.");
         return check.failures();
     }
 
-    private DatabaseCluster.Result playOnce(Failure failure) {
+    private DatabaseCluster.Result playOnce(FailureSchedule.Round round) {
+        var failure = round.failure();
         timeline.does(failure.description());
-        var result = cluster.play(failure, API_SERVER_OUTAGE);
+        var result = cluster.play(failure, round.calm(), round.apiServerOutage());
         timeline.tells("The longest gap between commits was %s, and ended %s after the failure"
                 .formatted(seconds(result.outage()), seconds(result.servedAfter())));
         check.holds(failure.description() + ": no row is lost or corrupt, and no person was needed",
@@ -78,7 +65,7 @@ public final class OutageBench implements DemoStory {
 
     @Override
     public String costsAre() {
-        return "Median / worst of %d, on %d cores that all nodes share:".formatted(selection.runs(),
+        return "Median / worst, on %d cores that all nodes share:".formatted(
                 Runtime.getRuntime().availableProcessors());
     }
 

@@ -3,6 +3,7 @@ package io.quorate.e2e.demo;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.quorate.e2e.bench.Bench;
 import io.quorate.e2e.bench.DatabaseCluster;
+import io.quorate.e2e.bench.FailureSchedule;
 import io.quorate.e2e.bench.OutageBench;
 import io.quorate.e2e.binaries.Binaries;
 import io.quorate.e2e.cluster.ControlPlane;
@@ -38,7 +39,7 @@ public final class Demo {
     private final boolean keep;
     private final boolean real;
     private final Optional<Bench.Size> bench;
-    private final Optional<OutageBench.Selection> outage;
+    private final Optional<FailureSchedule> outage;
     private final PrintStream err;
 
     private volatile boolean signalled;
@@ -51,7 +52,7 @@ public final class Demo {
         keep = words.contains("--keep");
         real = words.contains("--real-nodes");
         bench = Bench.Size.parse(words);
-        outage = OutageBench.Selection.parse(words);
+        outage = FailureSchedule.parse(words);
     }
 
     /** Plays, and ends the process with the exit code. */
@@ -152,10 +153,10 @@ public final class Demo {
         }
     }
 
-    private int measureOutages(Path folder, Binaries binaries, OutageBench.Selection selection) {
+    private int measureOutages(Path folder, Binaries binaries, FailureSchedule schedule) {
         timeline.does("Start four real nodes, install the chart, and start PostgreSQL and its client");
         var cluster = new DatabaseCluster(folder, binaries, chart());
-        try (var story = new OutageBench(selection, cluster, timeline)) {
+        try (var story = new OutageBench(schedule, cluster, timeline)) {
             return play(story, toReach(cluster.plane()));
         }
     }

@@ -64,7 +64,7 @@ class DemoScriptTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ''                          | choose a benchmark: failover, loss, scale or outage
+            ''                          | choose a benchmark: failover, loss, scale, outage or soak
             loss scale                  | loss and scale: run one benchmark at a time
             loss --nodes                | --nodes: "" is not a number from 10 to 5000
             scale --nodes 9             | --nodes: "9" is not a number from 10 to 5000
@@ -73,6 +73,8 @@ class DemoScriptTest {
             failover --groups 2         | failover moves one group at a time: omit --groups
             outage --failure flood      | --failure: "flood" is unknown: see e2e/bench --help
             loss --runs 2               | --runs and --failure belong to the benchmark outage
+            outage --minutes 5          | --minutes belongs to the benchmark soak
+            soak --minutes 0            | --minutes: "0" is not a number from 1 to 1440
             faliover                    | unknown argument faliover: see e2e/bench --help
             """)
     void what_cannot_be_measured_is_named(String arguments, String why) throws Exception {

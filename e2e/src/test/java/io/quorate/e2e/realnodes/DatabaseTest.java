@@ -56,7 +56,7 @@ class DatabaseTest {
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
         try (var cluster = new DatabaseCluster(dir, Binaries.ready(System.out::println),
                 Path.of(HelmChart.DIRECTORY))) {
-            assertThat(cluster.play(failure, API_SERVER_OUTAGE).problems()).isEmpty();
+            assertThat(cluster.play(failure, DatabaseCluster.CALM, API_SERVER_OUTAGE).problems()).isEmpty();
         }
     }
 }
