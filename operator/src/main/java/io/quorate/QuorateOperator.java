@@ -157,7 +157,13 @@ public final class QuorateOperator implements AutoCloseable {
 
     private void lost() {
         leads = false;
+        end();
+    }
+
+    /** Agents that sync from now on are told to find the leader. */
+    private void end() {
         ended.countDown();
+        agents.map(AgentCoordinator::registry).ifPresent(AgentRegistry::endPolls);
     }
 
     /** An informer that meets what it cannot read ends for good, and all else would look fine. */
@@ -239,7 +245,7 @@ public final class QuorateOperator implements AutoCloseable {
     @Override
     public synchronized void close() {
         var led = leads;
-        ended.countDown();
+        end();
         lease.ifPresent(LeaderLeaseMonitor::close);
         // What it is told of until the end, it hands on to these.
         try (eventSources) {

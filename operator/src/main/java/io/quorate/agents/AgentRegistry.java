@@ -453,6 +453,11 @@ public final class AgentRegistry implements Agents {
                 .collect(Collectors.toSet());
     }
 
+    /** Ends every waiting long poll. A replica that loses its leadership would otherwise keep the agents from the next leader. */
+    public void endPolls() {
+        slots.values().forEach(LongPollSlot::wake);
+    }
+
     private LongPollSlot slot(String node) { return slots.computeIfAbsent(node, _ -> new LongPollSlot(instanceId)); }
 
     /** Returns a node's assignments as soon as they differ from the known version, or after at most {@code maxWait}. */

@@ -1,6 +1,7 @@
 package io.quorate.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.core.Given;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,6 +98,22 @@ class AgentSyncHandlerTest {
         assertThat(own.assignments()).singleElement().returns("group-uid", Assignment::groupUid);
 
         assertThat(SyncResponse.read(post("Bearer token of w9", REQUEST).body()).assignments()).isEmpty();
+    }
+
+    @Test
+    void ending_the_polls_releases_an_agent_that_waits_for_a_change() throws Exception {
+        var version = SyncResponse.read(post("Bearer token of w1", REQUEST).body()).version();
+        var poll = new FutureTask<>(() -> post("Bearer token of w1",
+                Json.write(new SyncRequest(1, "10.0.0.1", 7412, version, List.of(), null))));
+        Thread.startVirtualThread(poll);
+
+        // The poll would last until the startup grace period of ten seconds ends.
+        await().atMost(Duration.ofSeconds(5)).until(() -> {
+            registry.endPolls();
+            return poll.isDone();
+        });
+
+        assertThat(SyncResponse.read(poll.get().body()).version()).isEqualTo(version);
     }
 
     @Test
