@@ -160,9 +160,13 @@ public final class QuorateOperator implements AutoCloseable {
         end();
     }
 
-    /** Agents that sync from now on are told to find the leader. */
     private void end() {
         ended.countDown();
+        dismissAgents();
+    }
+
+    /** Ends the waiting long polls. The agents' next syncs get HTTP 503, and they look for the leader. */
+    private void dismissAgents() {
         agents.map(AgentCoordinator::registry).ifPresent(AgentRegistry::endPolls);
     }
 
@@ -202,9 +206,13 @@ public final class QuorateOperator implements AutoCloseable {
                 : List.of();
     }
 
-    /** What tells agents of groups; empty while it stands by. */
+    /**
+     * Returns what serves the agents' syncs. It is empty on a standby, and on a leader that may have been replaced: without the API
+     * server, the SDK's elector notices that only after several request timeouts, while the new leader needs the agents at once.
+     */
     public Optional<AgentSyncHandler.Leader> agents() {
-        return agents.filter(_ -> leads()).map(AgentSyncHandler.Leader.class::cast);
+        return agents.filter(_ -> leads() && sinceContact().compareTo(LeaderLeaseMonitor.TAKEOVER) < 0)
+                .map(AgentSyncHandler.Leader.class::cast);
     }
 
     /** How long ago the API server answered last. */
@@ -237,9 +245,13 @@ public final class QuorateOperator implements AutoCloseable {
         sources.getRegisteredEventSources().forEach(EventSource::stop);
     }
 
-    /** Waits until it does not look after groups any more: begin with another one then. */
+    /** Blocks until this operator has stopped reconciling. Meanwhile it ends the long polls of agents that it no longer serves. */
     public void awaitEnd() throws InterruptedException {
-        ended.await();
+        while (!ended.await(LeaderLeaseMonitor.INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (agents().isEmpty()) {
+                dismissAgents();
+            }
+        }
     }
 
     @Override
