@@ -79,8 +79,7 @@ final class Groups {
     /** Another owner list. */
     void list(String name, List<String> owners) {
         world.judge.listed(name);
-        change(name, s -> new ResourceGroupSpec(owners, s.run(), s.quorum(), s.startup(), s.failover(), s.failback(),
-                s.fencing(), s.resources(), s.constraints(), s.priority(), s.objectives()));
+        change(name, s -> Votes.withOwners(s, owners));
     }
 
     void run(String name, RunPolicy run) {

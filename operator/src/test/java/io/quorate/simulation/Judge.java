@@ -40,6 +40,8 @@ final class Judge {
     /** By group and epoch, the node on which something ran under it. */
     private final Map<String, String> ran = new HashMap<>();
     private final Map<String, Set<String>> listed = new HashMap<>();
+    /** The nodes that each group has ever had in spec.nodes. */
+    private final Map<String, Set<String>> hosts = new HashMap<>();
     private final Set<String> stopped = new HashSet<>();
     /** Pods let through for a machine that had lost its node's name when nobody could know it yet. */
     private final Set<String> unforeseen = new HashSet<>();
@@ -177,7 +179,8 @@ final class Judge {
         var all = listed.computeIfAbsent(group, g -> new HashSet<>());
         var declared = world.server.groups.get(group);
         if (declared != null) {
-            all.addAll(declared.getSpec().nodes());
+            all.addAll(Votes.owners(declared.getSpec()));
+            hosts.computeIfAbsent(group, _ -> new HashSet<>()).addAll(declared.getSpec().nodes());
         }
         return all;
     }
@@ -245,7 +248,7 @@ final class Judge {
                 () -> "6 (progress): " + claim.node()
                         + " is left as silent, and it was not found to be before " + writing + " at " + world.millis);
         var votes = before.owners().stream().filter(this::there).toList();
-        hold(!claim.reason().equals("QuorumLost") || declared.getSpec().nodes().size() != before.owners().size()
+        hold(!claim.reason().equals("QuorumLost") || Votes.owners(declared.getSpec()).size() != before.owners().size()
                 || votes.size() < Votes.needed(declared.getSpec().quorum(), before.owners()),
                 () -> "6 (progress): " + claim.node() + " is left for want of quorum, and there are the votes " + votes
                         + " of " + before.owners() + " before " + writing + " at " + world.millis);
@@ -292,6 +295,9 @@ final class Judge {
                 Durations.parse(declared.getSpec().failover().gracePeriod()).toMillis()) * 1.01) + 1;
         var votes = next.owners().stream().filter(n -> world.kubelet.heard.getOrDefault(n, 0L) >= writing.startedAt()
                 - grace - writing.lateness().getOrDefault(n, 0L)).toList();
+        hold(listed(group).contains(claim.node()) && hosts.get(group).contains(claim.node()),
+                () -> "2 (quorum first): " + group + " is claimed for " + claim.node()
+                        + ", which was never in spec.nodes");
         var needed = Votes.needed(declared.getSpec().quorum(), next.owners());
         hold(votes.size() >= needed,
                 () -> "2 (quorum first): " + group + " is claimed for " + claim.node() + " by the votes "

@@ -50,7 +50,8 @@ final class Wellness {
                     && (!report.doubts().isEmpty() || report.condition("Active").reason().equals("Stopped")
                             || report.condition("Active").reason().equals("Suspended"));
         }
-        var quorate = spec.nodes().stream().filter(this::on).count() >= Votes.needed(spec.quorum(), spec.nodes());
+        var quorate = Votes.owners(spec).stream().filter(this::on).count() >= Votes.needed(spec.quorum(),
+                Votes.owners(spec));
         if (quorate) {
             return active(group, report) || triesLater(group) || mayWait(group, spec)
                     && (report.condition("Stalled").answer() != Answer.TRUE
@@ -59,7 +60,7 @@ final class Wellness {
                             || asksForItsNode(report) || asksForAGroup(spec, report));
         }
         if (world.judge.record(group).held().isPresent()
-                && !world.judge.record(group).owners().equals(spec.nodes())) {
+                && !world.judge.record(group).owners().equals(Votes.owners(spec))) {
             // Under the new owner list there is no quorum: the one before rules on, and nothing is started.
             return true;
         }
@@ -137,7 +138,7 @@ final class Wellness {
     /** Whether it has reason to wait: for another group, for its only place, or for room. */
     private boolean mayWait(String group, ResourceGroupSpec spec) {
         var record = world.judge.record(group);
-        if (!record.owners().equals(spec.nodes())) {
+        if (!record.owners().equals(Votes.owners(spec))) {
             // Until the new list is taken over the former one rules.
             return record.owners().stream().filter(world.machines::containsKey).filter(this::on)
                     .count() < Votes.needed(spec.quorum(), record.owners()) || noPlace(group, spec, record.owners());

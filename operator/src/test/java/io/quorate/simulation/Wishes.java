@@ -48,9 +48,10 @@ final class Wishes {
 
     /** @param earlier groups that it may name in its constraints */
     ResourceGroupSpec spec(List<String> owners, List<String> earlier) {
-        return new ResourceGroupSpec(owners, null, quorum(owners.size()), startup(), failover(), failback(),
+        var spec = new ResourceGroupSpec(owners, null, quorum(owners.size()), startup(), failover(), failback(),
                 new FencingSpec(evidence(), null), resources(), constraints(earlier),
                 many ? random.nextInt(3) : null, null);
+        return Votes.withOwners(spec, owners);
     }
 
     /** What each of its pods asks for, of a node's four; empty for nothing. */
