@@ -1,6 +1,7 @@
 package io.quorate.admission;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.quorate.port.objects.AgentCsiDriver;
 import java.util.List;
 
 /**
@@ -10,7 +11,7 @@ import java.util.List;
  */
 final class VotesPatch {
 
-    private static final String VOLUME = "quorate-votes";
+    private static final String VOLUME = AgentCsiDriver.VOLUME_NAME;
     private static final String VOLUMES = "/spec/volumes";
 
     private VotesPatch() {}
@@ -28,7 +29,7 @@ final class VotesPatch {
                 GatePatch.add(patch, VOLUMES).putArray("value");
             }
             GatePatch.add(patch, VOLUMES + "/-").putObject("value").put("name", VOLUME).putObject("csi").put("driver",
-                    "quorate.io");
+                    AgentCsiDriver.NAME);
         }
         for (var i = 0; i < spec.containers().size(); i++) {
             var mounts = spec.containers().get(i).volumeMounts();

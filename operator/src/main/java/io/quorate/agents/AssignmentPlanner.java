@@ -56,7 +56,7 @@ public final class AssignmentPlanner {
         var runningClaim = record.claim().filter(c -> isRunning(record, c));
         var withdrawn = record.withoutVotes();
         // A seal of the recorded config counts as proof, so that config is assigned until the record withdraws it.
-        var recorded = record.mandate().flatMap(VotingRecord::config).filter(cfg -> cfg.epoch() == record.epoch());
+        var recorded = record.currentConfig();
         var config = runningClaim.filter(_ -> !withdrawn).flatMap(_ -> recorded.or(() -> timing
                 .flatMap(t -> previous.filter(cfg -> cfg.epoch() == record.epoch())
                         .or(() -> freshConfig(declared, record, agents, previous, t)))));

@@ -672,7 +672,7 @@
 - {rule: a group with withdrawn votes gets no config, file: agents/AssignmentPlanner.java, find: "runningClaim.filter(_ -> !withdrawn)", replace: "runningClaim"}
 
 # What is proven by votes that are withheld
-- {rule: only what its node halts has stopped without votes, file: core/owners/Situation.java, find: "m -> m.guards(instance)", replace: "_ -> true"}
+- {rule: only what its node halts has stopped without votes, file: core/owners/Situation.java, find: "return record.guards(instance)", replace: "return record.mandate().isPresent()"}
 - {rule: a voting record of another epoch guards nothing, file: core/record/VotingRecord.java, find: "epoch == instance.epoch() &&", replace: ""}
 - {rule: only the licence that the record tells of proves anything, file: core/owners/Situation.java, find: "record.mandate().flatMap(VotingRecord::config).equals(licence) &&", replace: ""}
 - {rule: late writes to a volume that others write have to be accepted, file: core/owners/Situation.java, find: "&& !state.surroundings().shared().containsKey(instance.podUid())", replace: ""}

@@ -13,8 +13,8 @@ import java.util.Optional;
  */
 public final class AgentCsiDriver {
 
-    private static final String NAME = "quorate.io";
-    private static final String VOLUME_NAME = "quorate-votes";
+    public static final String NAME = "quorate.io";
+    public static final String VOLUME_NAME = "quorate-votes";
     /** The admission policy quorate-votes reads this annotation too. */
     private static final String ANNOTATION = "quorate.io/agents";
     private static final String ENABLED = "heard";

@@ -88,7 +88,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
 
     private static boolean holdsVotes(GroupState state, GroupRecord record) {
         return state.surroundings().testimony().lease().held() && record.held().isPresent()
-                && record.mandate().filter(voting -> Lists.any(record.unsettled(), voting::guards)).isPresent();
+                && Lists.any(record.unsettled(), record::guards);
     }
 
     /** Returns whether the node is an owner that may run the group. */
@@ -267,7 +267,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
      * nobody knows its volumes any more, the group has to say so.
      */
     public boolean guarded(Instance instance) {
-        return record.mandate().filter(m -> m.guards(instance)).isPresent()
+        return record.guards(instance)
                 && (declared().accepts(Evidence.Kind.SelfFenced) || !declared().fencing().named()
                         && pod(instance).isPresent() && !state.surroundings().shared().containsKey(instance.podUid()));
     }

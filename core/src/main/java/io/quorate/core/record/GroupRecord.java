@@ -1,5 +1,6 @@
 package io.quorate.core.record;
 
+import io.quorate.core.voting.VotingConfig;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -179,5 +180,15 @@ public record GroupRecord(long epoch, List<String> owners, Optional<Claim> claim
         lines.addAll(history);
         return new GroupRecord(newClaim.epoch(), owners, Optional.of(newClaim), newClaim.time(), instances,
                 workloads, failures, avoided, lines, mandate, finished);
+    }
+
+    /** Returns whether the voting record lists the instance, so that its cgroup is frozen when the quorum lease expires. */
+    public boolean guards(Instance instance) {
+        return mandate.filter(voting -> voting.guards(instance)).isPresent();
+    }
+
+    /** Returns the recorded voting config, if it belongs to the current epoch. */
+    public Optional<VotingConfig> currentConfig() {
+        return mandate.flatMap(VotingRecord::config).filter(config -> config.epoch() == epoch);
     }
 }

@@ -90,7 +90,7 @@ final class ReadyToFailOver {
                 && !s.record().withoutVotes()
                 && s.list().size() >= VotingConfig.MIN_VOTERS
                 && Lists.any(s.record().unsettled(),
-                        i -> s.record().mandate().filter(voting -> voting.guards(i)).isEmpty());
+                        i -> !s.record().guards(i));
     }
 
     /** Returns the remedies for a group that needs both of its two nodes, or an empty text for any other group. */
@@ -123,7 +123,7 @@ final class ReadyToFailOver {
     private static String votes(Situation s) {
         var testimony = s.state().surroundings().testimony();
         if (Lists.any(s.record().unsettled(),
-                i -> s.record().mandate().filter(m -> m.guards(i)).isPresent() && !s.guarded(i))) {
+                i -> s.record().guards(i) && !s.guarded(i))) {
             return " Or add SelfFenced to spec.fencing.evidence" + s.state().surroundings().shared().values().stream()
                     .sorted().findFirst()
                     .map(why -> ", if delayed writes from the old node cannot harm your data. They are possible because "

@@ -25,7 +25,7 @@ final class Reboot {
         return isDownSinceBoot(instance, pod) && agents.podsWithAgentVolume().contains(pod.uid())
                 && !agents.unavailableAgents().containsKey(instance.node())
                 && agents.unrequestedPods().contains(pod.uid())
-                && (s.holdsVotes() || s.record().mandate().filter(voting -> voting.guards(instance)).isEmpty())
+                && (s.holdsVotes() || !s.record().guards(instance))
                 && s.state().workload(instance.resource()) instanceof Workload.Valid workload
                 && REPLACING_KINDS.contains(workload.kind())
                 && StartBlockers.refusal(s).isEmpty() && StartBlockers.serves(s, instance.node())

@@ -110,7 +110,7 @@ final class VotingRecordUpdates {
         var record = s.record();
         var deadline = instance.since().plus(s.state().grace()).plus(s.state().downAfter());
         var waits = s.state().surroundings().testimony().freshConfig().isPresent() && !record.withoutVotes()
-                && needsAdmission(s, instance) && record.mandate().filter(voting -> voting.guards(instance)).isEmpty();
+                && needsAdmission(s, instance) && !record.guards(instance);
         return waits && deadline.isAfter(s.state().now())
                 ? Optional.of(Refusal.until("Start of " + instance.resource(), "Waiting",
                         instance.pod() + " waits until the agent on " + instance.node()
