@@ -92,12 +92,6 @@ public final class AgentRegistry implements Agents {
         }
     }
 
-    /**
-     * How long a node counts as isolated. By then its Node Lease shows whether the node is lost or only its agent is
-     * down.
-     */
-    private static final Duration ISOLATION_TIMEOUT = Duration.ofMinutes(2);
-
     private final String instanceId = UUID.randomUUID().toString();
     private final UnaryOperator<String> groupKeys;
     private final PairKeys pairKeys;
@@ -107,18 +101,11 @@ public final class AgentRegistry implements Agents {
     private final Map<String, TrackedGroup> groups = new HashMap<>();
     /** The observations that were last computed for a reconciliation, by group UID. */
     private final Map<String, AgentObservations> lastObservations = new HashMap<>();
-    /**
-     * The nodes that lost a lease without reporting it, by name. An entry is removed when the node's agent syncs again.
-     */
-    private final Map<String, Isolation> isolations = new HashMap<>();
     /** The UIDs of the groups that each node owns, claims or votes in. */
     private final Map<String, Set<String>> groupsByNode = new HashMap<>();
     private final PeerConnectivity connectivity;
     private final DuplicateNodeDetector duplicates;
-    private final Supplier<Duration> clock;
-
-    /** @param groups the UIDs of the groups whose lease the node has lost */
-    private record Isolation(Duration since, Set<String> groups) {}
+    private final IsolationTracker isolations;
 
     /**
      * @param groupKeys maps a group's UID, or the name of a pair of members, to its HMAC key, which is the same in every replica
@@ -133,7 +120,7 @@ public final class AgentRegistry implements Agents {
         this.groupKeys = groupKeys;
         pairKeys = new PairKeys(groupKeys);
         this.timing = timing;
-        this.clock = clock;
+        isolations = new IsolationTracker(clock);
         connectivity = new PeerConnectivity(clock);
         duplicates = new DuplicateNodeDetector(clock);
     }
@@ -153,7 +140,7 @@ public final class AgentRegistry implements Agents {
     public synchronized void removeGroup(String uid) {
         connectivity.forget(uid);
         lastObservations.remove(uid);
-        isolations.values().forEach(isolation -> isolation.groups().remove(uid));
+        isolations.forget(uid);
         var before = groups.remove(uid);
         if (before != null) {
             before.assignedNodes().forEach(n -> slot(n).remove(uid));
@@ -205,7 +192,10 @@ public final class AgentRegistry implements Agents {
         var agentState = new AgentState(AssignmentPlanner.Agent.of(node, request), request.groupsByUid(),
                 Objects.requireNonNullElse(request.error(), ""), Optional.ofNullable(request.withoutPairKeys()));
         var before = agents.put(node, agentState);
-        isolations.remove(node);
+        if (before != null) {
+            trackNewVotes(before, request);
+        }
+        isolations.recordSync(node);
         if (before == null || !before.yieldsSameAssignments(agentState)) {
             Set.copyOf(groupsByNode.getOrDefault(node, Set.of())).forEach(uid -> publishAssignments(groups.get(uid)));
         }
@@ -219,6 +209,15 @@ public final class AgentRegistry implements Agents {
         return Stream.concat(request.groups().stream().map(SyncRequest.GroupState::uid),
                 groupsByNode.getOrDefault(node, Set.of()).stream()).distinct().map(groups::get).filter(Objects::nonNull)
                 .filter(this::hasNewObservations).map(TrackedGroup::declared).toList();
+    }
+
+    private void trackNewVotes(AgentState before, SyncRequest request) {
+        for (var group : request.groups()) {
+            var previous = Optional.ofNullable(before.groups().get(group.uid())).map(SyncRequest.GroupState::votedFor);
+            if (agents.containsKey(group.votedFor()) && !previous.orElse("").equals(group.votedFor())) {
+                isolations.recordNewVote(group.votedFor(), group.uid());
+            }
+        }
     }
 
     /**
@@ -271,9 +270,7 @@ public final class AgentRegistry implements Agents {
     public synchronized AgentObservations observations(String uid, GroupRecord record) {
         var current = observe(uid, record);
         lastObservations.put(uid, current);
-        current.isolatedNodes()
-                .forEach(n -> isolations.computeIfAbsent(n, _ -> new Isolation(clock.get(), new HashSet<>())).groups()
-                        .add(uid));
+        current.isolatedNodes().forEach(node -> isolations.recordIsolation(node, uid));
         return current;
     }
 
@@ -370,11 +367,7 @@ public final class AgentRegistry implements Agents {
     }
 
     private Set<String> isolatedNodes(String uid, Optional<String> active) {
-        return Stream.concat(
-                isolations.entrySet().stream().filter(e -> e.getValue().groups().contains(uid))
-                        .filter(e -> clock.get().minus(e.getValue().since()).compareTo(ISOLATION_TIMEOUT) < 0)
-                        .map(Map.Entry::getKey),
-                active.stream()).collect(Collectors.toSet());
+        return Stream.concat(isolations.isolatedNodes(uid).stream(), active.stream()).collect(Collectors.toSet());
     }
 
     /**
@@ -384,12 +377,14 @@ public final class AgentRegistry implements Agents {
      */
     private boolean isIsolated(String active, String uid, VotingRecord voting) {
         var agentState = agents.get(active);
-        return agentState == null
-                ? connectivity.isStartupOver()
-                : Optional.ofNullable(agentState.groups().get(uid)).filter(state -> holdsLease(state, voting))
-                        .isPresent()
-                        && voting.isSealQuorum(v -> reports(uid, v, SyncRequest.GroupState::hasFreeVote)
-                                && connectivity.syncedAfter(v, agentState.agent().member()));
+        if (agentState == null) {
+            return connectivity.isStartupOver();
+        }
+        var hadVotes = isolations.hasUnreportedVotes(active, uid)
+                || Optional.ofNullable(agentState.groups().get(uid)).filter(state -> holdsLease(state, voting))
+                        .isPresent();
+        return hadVotes && voting.isSealQuorum(v -> reports(uid, v, SyncRequest.GroupState::hasFreeVote)
+                && connectivity.syncedAfter(v, agentState.agent().member()));
     }
 
     private boolean syncedRecently(String node) {
@@ -408,8 +403,7 @@ public final class AgentRegistry implements Agents {
         var uid = group.declared().uid();
         var record = group.record();
         var nodes = involvedNodes(record);
-        var config = record.mandate().flatMap(VotingRecord::config).filter(cfg -> cfg.epoch() == record.epoch())
-                .or(() -> reportedConfig(uid, record)).or(group::config);
+        var config = record.currentConfig().or(() -> reportedConfig(uid, record)).or(group::config);
         var voters = config.stream().flatMap(cfg -> cfg.voters().stream()).map(Member::node);
         var knownAgents = knownAgents(Stream.concat(nodes.stream(), voters));
         var configToSeal = group.configToSeal().filter(cfg -> hasUnprovenInstances(record, cfg));

@@ -1,0 +1,60 @@
+package io.quorate.agents;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Remembers what other agents have revealed about a node since its own agent last synced: that it has received votes, and that it has
+ * lost a group's lease without reporting it. Such a node is isolated.
+ *
+ * <p>Not thread-safe: {@link AgentRegistry} guards it.
+ */
+final class IsolationTracker {
+
+    /** How long a node counts as isolated. By then its Node Lease shows whether the node is lost or only its agent is down. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** @param groups the UIDs of the groups whose lease the node has lost */
+    private record Isolation(Duration since, Set<String> groups) {}
+
+    private final Supplier<Duration> clock;
+    private final Map<String, Isolation> isolationsByNode = new HashMap<>();
+    /** By node, the UIDs of the groups in which another node has begun to vote for it. */
+    private final Map<String, Set<String>> unreportedVotes = new HashMap<>();
+
+    IsolationTracker(Supplier<Duration> clock) { this.clock = clock; }
+
+    void recordSync(String node) {
+        isolationsByNode.remove(node);
+        unreportedVotes.remove(node);
+    }
+
+    void recordNewVote(String holder, String uid) {
+        unreportedVotes.computeIfAbsent(holder, _ -> new HashSet<>()).add(uid);
+    }
+
+    /** A node can be lost between its first votes and its next sync. */
+    boolean hasUnreportedVotes(String holder, String uid) {
+        return unreportedVotes.getOrDefault(holder, Set.of()).contains(uid);
+    }
+
+    void recordIsolation(String node, String uid) {
+        isolationsByNode.computeIfAbsent(node, _ -> new Isolation(clock.get(), new HashSet<>())).groups().add(uid);
+    }
+
+    Set<String> isolatedNodes(String uid) {
+        return isolationsByNode.entrySet().stream().filter(e -> e.getValue().groups().contains(uid))
+                .filter(e -> clock.get().minus(e.getValue().since()).compareTo(TIMEOUT) < 0).map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    void forget(String uid) {
+        isolationsByNode.values().forEach(isolation -> isolation.groups().remove(uid));
+        unreportedVotes.values().forEach(uids -> uids.remove(uid));
+    }
+}
