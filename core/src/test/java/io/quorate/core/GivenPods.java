@@ -117,6 +117,6 @@ final class GivenPods {
         var again = state.equals("waiting again");
         var sight = ObservedContainer.State.valueOf((again ? "waiting" : state).toUpperCase(java.util.Locale.ROOT));
         return new ObservedContainer(name, sight,
-                again || sight == ObservedContainer.State.RUNNING || sight == ObservedContainer.State.TERMINATED);
+                again || sight == ObservedContainer.State.RUNNING || sight == ObservedContainer.State.TERMINATED, name);
     }
 }

@@ -46,6 +46,7 @@ final class GivenVotes {
      * <li>{@code loose db-0}: {@code unguardedPods}
      * <li>{@code revoked db-0}: {@code revokedPods}
      * <li>{@code unrequested db-0}: {@code unrequestedPods}
+     * <li>{@code exited db}: {@code exitedContainers}; in the corpus, a container's ID is its name
      * <li>{@code withdrawn PEERS_UNREACHABLE}: {@code withdrawal}
      * <li>{@code outdated}: {@code votersOutdated}
      * <li>{@code voters n202 and n208 and n214}: {@code freshConfig}
@@ -69,6 +70,7 @@ final class GivenVotes {
                 argument(facts, "loose ").map(p -> Set.copyOf(Given.names(p))).orElse(Set.of()),
                 argument(facts, "revoked ").map(p -> Set.copyOf(Given.names(p))).orElse(Set.of()),
                 argument(facts, "unrequested ").map(p -> Set.copyOf(Given.names(p))).orElse(Set.of()),
+                argument(facts, "exited ").map(c -> Set.copyOf(Given.names(c))).orElse(Set.of()),
                 argument(facts, "withdrawn ").map(AgentObservations.Withdrawal::valueOf),
                 facts.contains("outdated"), argument(facts, "voters ").map(n -> config(epoch, Given.names(n))),
                 argument(facts, "apart ").map(n -> Set.copyOf(Given.names(n))).orElse(Set.of()),

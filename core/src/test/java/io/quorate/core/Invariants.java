@@ -68,7 +68,7 @@ final class Invariants {
         var now = state.surroundings();
         var said = now.testimony();
         var free = new AgentObservations(said.newerEpoch(), said.guarded(), said.unguardedPods(), said.revokedPods(),
-                said.unrequestedPods(),
+                said.unrequestedPods(), said.exitedContainers(),
                 said.withdrawal(),
                 said.votersOutdated(), said.freshConfig(),
                 said.isolatedNodes(), said.unavailableAgents(), said.allAgentsAvailable(), said.podsWithAgentVolume(),

@@ -301,6 +301,7 @@ public final class AgentRegistry implements Agents {
                 active.map(SyncRequest.GroupState::unguardedPods).orElse(Set.of()),
                 active.map(SyncRequest.GroupState::revokedPods).orElse(Set.of()),
                 active.map(SyncRequest.GroupState::unrequestedPods).orElse(Set.of()),
+                active.map(SyncRequest.GroupState::exitedContainers).orElse(Set.of()),
                 activeConfig.flatMap(_ -> withdrawal(uid, record)),
                 areVotersOutdated(uid, record, activeConfig, active, fresh), fresh,
                 isolatedNodes(uid,

@@ -121,7 +121,7 @@ class AgentRegistryTest {
         var reported = Stream.of(3, 3, 4, 4, null, 1).map(thaws -> {
             var request = new SyncRequest(1, "10.0.0.1", 7412, "",
                     List.of(new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, null, false,
-                            Set.of(), Set.of(), "", 0, null, Set.of(), thaws, Set.of())),
+                            Set.of(), Set.of(), "", 0, null, Set.of(), thaws, Set.of(), Set.of())),
                     null);
             var thawed = registry.thawedGroups("w1", request);
             registry.recordSync("w1", request);

@@ -56,6 +56,8 @@ public record SyncRequest(long number, String address, int port, @JsonProperty("
      * @param thaws how often a frozen pod of the group has resumed since the agent started; null if none has
      * @param unrequestedPods the UIDs of the pods that were assigned before the agent started, have no permit, and whose volume the
      *     kubelet has not requested since. The key is omitted if there are none
+     * @param exitedContainers the IDs of the assigned pods' containers that have recently lost all their processes. The key is omitted if
+     *     there are none
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record GroupState(String uid, String name, long epoch, @JsonProperty("licence") VotingConfigJson configJson,
@@ -64,7 +66,8 @@ public record SyncRequest(long number, String address, int port, @JsonProperty("
             @JsonProperty("sealed") long sealedEpoch, @JsonProperty("reaches") Boolean majorityReachable,
             @JsonProperty("revoked") @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> revokedPods,
             @JsonInclude(JsonInclude.Include.NON_NULL) Integer thaws,
-            @JsonProperty("unrequested") @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> unrequestedPods) {
+            @JsonProperty("unrequested") @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> unrequestedPods,
+            @JsonProperty("exited") @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> exitedContainers) {
 
         /** Creates the state of a group whose pods were never frozen. */
         public GroupState(String uid, String name, long epoch, VotingConfigJson configJson, boolean leaseHeld,
@@ -72,12 +75,13 @@ public record SyncRequest(long number, String address, int port, @JsonProperty("
                 Set<String> unguardedPods, String votedFor, long sealedEpoch, Boolean majorityReachable,
                 Set<String> revokedPods) {
             this(uid, name, epoch, configJson, leaseHeld, guardedPods, unguardedPods, votedFor, sealedEpoch,
-                    majorityReachable, revokedPods, null, Set.of());
+                    majorityReachable, revokedPods, null, Set.of(), Set.of());
         }
 
         public GroupState {
             revokedPods = Objects.requireNonNullElse(revokedPods, Set.of());
             unrequestedPods = Objects.requireNonNullElse(unrequestedPods, Set.of());
+            exitedContainers = Objects.requireNonNullElse(exitedContainers, Set.of());
         }
 
         /** Returns whether no node relies on this node's vote. */

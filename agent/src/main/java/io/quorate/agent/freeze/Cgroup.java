@@ -16,6 +16,8 @@ import java.util.concurrent.locks.LockSupport;
 /** The cgroup of a pod. It contains all of the pod's processes, including those that start later. */
 public sealed interface Cgroup {
 
+    Path directory();
+
     /** Asks the cgroup freezer to suspend all current and future processes. The processes receive no signal. */
     void freeze() throws IOException;
 

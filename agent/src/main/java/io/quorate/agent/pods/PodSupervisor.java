@@ -2,6 +2,7 @@ package io.quorate.agent.pods;
 
 import io.quorate.agent.csi.StartGate;
 import io.quorate.agent.freeze.Cgroup;
+import io.quorate.agent.freeze.ContainerExits;
 import io.quorate.agent.freeze.PermitStore;
 import io.quorate.agent.freeze.PodFreezer;
 import io.quorate.agent.host.Host;
@@ -45,6 +46,7 @@ public final class PodSupervisor implements StartGate {
     private final PermitStore permits;
     private final ReleasedPodStore releasedPods;
     private final PodFreezer freezer;
+    private final ContainerExits exits;
     /** The permits as last read from the store, by pod UID. */
     private volatile Map<String, Optional<Permit>> lastRead = Map.of();
     /** The same permits with the renewals that were written since. */
@@ -65,6 +67,7 @@ public final class PodSupervisor implements StartGate {
         bootId = host.bootId();
         uptime = host.uptime();
         freezer = new PodFreezer(permits, host, LOG::warn, LOG::error);
+        exits = new ContainerExits(host);
     }
 
     /** Renews the permits, releases the leases of groups that have left, and freezes or thaws cgroups. Runs twice a second. */
@@ -128,6 +131,12 @@ public final class PodSupervisor implements StartGate {
     /** Returns those of the assignment's pods whose restart is expected, and whose volume the kubelet has not requested yet. */
     public Set<String> unrequestedPods(Assignment assignment) {
         return assignment.pods().stream().filter(unrequested::contains).collect(Collectors.toSet());
+    }
+
+    /** Returns the IDs of the exited containers of the assignment's pods. Only one thread may call this. */
+    public Set<String> exitedContainers(Assignment assignment) {
+        exits.refresh(lastRead.keySet());
+        return assignment.pods().stream().flatMap(uid -> exits.of(uid).stream()).collect(Collectors.toSet());
     }
 
     /** See {@link PodFreezer#thaws}. */

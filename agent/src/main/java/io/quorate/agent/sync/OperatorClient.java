@@ -221,7 +221,8 @@ public final class OperatorClient implements AutoCloseable {
                 enforced.filter(h -> now.compareTo(h.expiresAt()) < 0).isPresent(), podUids(started, epoch, true),
                 podUids(started, epoch, false), voting.votedFor(groupUid).map(Member::node).orElse(""),
                 voting.sealedEpoch(groupUid), unreleased.map(h -> h.reachesMajority(now)).orElse(null),
-                pods.revokedPods(assignment), pods.thaws(groupUid).orElse(null), pods.unrequestedPods(assignment));
+                pods.revokedPods(assignment), pods.thaws(groupUid).orElse(null), pods.unrequestedPods(assignment),
+                pods.exitedContainers(assignment));
     }
 
     /** @param guarded true to select the pods that are frozen when the lease of this epoch expires, false to select the others */

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -187,7 +186,8 @@ public final class PodReading {
                 : status.getState().getTerminated() != null
                         ? ObservedContainer.State.TERMINATED
                         : ObservedContainer.State.WAITING;
-        return new ObservedContainer(name, state, began);
+        var runtimeAndId = Objects.requireNonNullElse(status.getContainerID(), "").split("://", 2);
+        return new ObservedContainer(name, state, began, runtimeAndId.length == 2 ? runtimeAndId[1] : "");
     }
 
     private static Optional<String> condition(Pod pod, String type) {

@@ -98,6 +98,15 @@ class PodReadingTest {
     }
 
     @Test
+    void a_containers_id_has_no_runtime_prefix() {
+        var pod = pod(
+                "{phase: Running, containerStatuses: [{name: db, state: {running: {}}, containerID: 'cri-o://4f1c'}]}",
+                "");
+
+        assertThat(read(pod).containers()).extracting(ObservedContainer::id).containsExactly("4f1c");
+    }
+
+    @Test
     void a3_containers_nobody_reported_are_named_as_such() {
         assertThat(read(pod("{phase: Failed}", "")).containers())
                 .containsExactly(new ObservedContainer("db", State.UNREPORTED, false));

@@ -24,6 +24,7 @@ import io.quorate.core.rules.StartBlockers;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.spec.QuorumPolicy;
 import io.quorate.core.state.NodeHealth;
+import io.quorate.core.state.ObservedContainer;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.ObservedPod;
 import io.quorate.core.state.Recorded;
@@ -109,13 +110,15 @@ final class Conditions {
                             Failover.refusal(s).filter(r -> !r.reason().equals("EvidenceMissing"))
                                     .map(Refusal::message).orElse("")));
         }
-        return gravest().map(this::underWay).or(() -> onUnreadyNode(held.get().node())).orElseGet(() -> new Condition(
-                "Active", Answer.TRUE, "InstancesReady",
-                podNames() + (shown.size() > 1 ? " are ready on " : " is ready on ") + held.get().node() + "."
-                        + Failover.refusal(s)
-                                .or(() -> ClaimReview.urgent(s) ? ClaimReview.refusal(s) : Optional.empty())
-                                .or(() -> Failback.waits(s)).map(r -> " " + r.what() + " is on hold. " + r.message())
-                                .orElse("")));
+        return gravest().map(this::underWay).or(() -> onUnreadyNode(held.get().node()))
+                .or(() -> unreportedExit(held.get().node())).orElseGet(() -> new Condition(
+                        "Active", Answer.TRUE, "InstancesReady",
+                        podNames() + (shown.size() > 1 ? " are ready on " : " is ready on ") + held.get().node() + "."
+                                + Failover.refusal(s)
+                                        .or(() -> ClaimReview.urgent(s) ? ClaimReview.refusal(s) : Optional.empty())
+                                        .or(() -> Failback.waits(s))
+                                        .map(r -> " " + r.what() + " is on hold. " + r.message())
+                                        .orElse("")));
     }
 
     /** A kubelet that has lost its container runtime no longer updates the status of its pods. */
@@ -127,6 +130,21 @@ final class Conditions {
                                 "The status of " + podNames() + " may be out of date.", paused(),
                                 Failover.refusal(s).map(r -> r.what() + " is on hold. " + r.message()).orElse(""))))
                 : Optional.empty();
+    }
+
+    /** The agent sees that a container has exited minutes before such a kubelet reports its node as not Ready. */
+    private Optional<Condition> unreportedExit(String node) {
+        var exited = s.state().surroundings().testimony().exitedContainers();
+        if (exited.isEmpty()) {
+            return Optional.empty();
+        }
+        return s.record().unsettled().stream().flatMap(i -> s.pod(i).stream())
+                .flatMap(pod -> pod.containers().stream()
+                        .filter(c -> c.state() == ObservedContainer.State.RUNNING && exited.contains(c.id()))
+                        .map(c -> no("Active", "InstanceNotReady", "Container " + c.name() + " of " + pod.name()
+                                + " has exited, but the kubelet still reports it as running. Check the kubelet and the container"
+                                + " runtime on " + node + ".")))
+                .findFirst();
     }
 
     /** A plain loop: every plan of a healthy group builds this text. */

@@ -17,6 +17,7 @@ import java.util.Set;
  * @param unguardedPods the UIDs of the pods on the active node that this lease does not guard
  * @param revokedPods the UIDs of the admitted pods that the active node's agent never lets run again
  * @param unrequestedPods the UIDs of the admitted pods for whose volume the active node's agent has waited since it started
+ * @param exitedContainers the {@link ObservedContainer#id IDs} of the containers on the active node that have no processes left
  * @param withdrawal the reason why the group must run without votes, if there is one
  * @param votersOutdated whether a new epoch would have other voters, for example because the owners have changed or one
  *     has lost its disk
@@ -35,7 +36,8 @@ import java.util.Set;
  * @param lease the state of the quorum lease under the recorded config
  */
 public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded, Set<String> unguardedPods,
-        Set<String> revokedPods, Set<String> unrequestedPods, Optional<Withdrawal> withdrawal,
+        Set<String> revokedPods, Set<String> unrequestedPods, Set<String> exitedContainers,
+        Optional<Withdrawal> withdrawal,
         boolean votersOutdated, Optional<VotingConfig> freshConfig, Set<String> isolatedNodes,
         Map<String, String> unavailableAgents,
         boolean allAgentsAvailable, Set<String> podsWithAgentVolume,
@@ -61,13 +63,13 @@ public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded,
 
     /** The value when there are no agents, or none has synced yet. */
     public static final AgentObservations NONE = new AgentObservations(0, Optional.empty(), Set.of(), Set.of(),
-            Set.of(),
-            Optional.empty(),
+            Set.of(), Set.of(), Optional.empty(),
             false, Optional.empty(), Set.of(), Map.of(), false, Set.of(), Optional.empty(), Duration.ZERO, false,
             Optional.empty(), Lease.UNKNOWN);
 
     public AgentObservations withAgentVolume(Set<String> pods) {
-        return new AgentObservations(newerEpoch, guarded, unguardedPods, revokedPods, unrequestedPods, withdrawal,
+        return new AgentObservations(newerEpoch, guarded, unguardedPods, revokedPods, unrequestedPods, exitedContainers,
+                withdrawal,
                 votersOutdated,
                 freshConfig, isolatedNodes,
                 unavailableAgents, allAgentsAvailable, pods, sealableConfig,
@@ -77,7 +79,8 @@ public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded,
 
     /** These observations without the duration that grows by itself. Any other change triggers a reconciliation. */
     public AgentObservations reconcileTriggers() {
-        return new AgentObservations(newerEpoch, guarded, unguardedPods, revokedPods, unrequestedPods, withdrawal,
+        return new AgentObservations(newerEpoch, guarded, unguardedPods, revokedPods, unrequestedPods, exitedContainers,
+                withdrawal,
                 votersOutdated,
                 freshConfig, isolatedNodes,
                 unavailableAgents, allAgentsAvailable, podsWithAgentVolume, sealableConfig, Duration.ZERO,
@@ -89,6 +92,7 @@ public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded,
         unguardedPods = Set.copyOf(unguardedPods);
         revokedPods = Set.copyOf(revokedPods);
         unrequestedPods = Set.copyOf(unrequestedPods);
+        exitedContainers = Set.copyOf(exitedContainers);
         isolatedNodes = Set.copyOf(isolatedNodes);
         podsWithAgentVolume = Set.copyOf(podsWithAgentVolume);
         unavailableAgents = Map.copyOf(unavailableAgents);

@@ -37,6 +37,8 @@ public final class DatabaseCluster implements AutoCloseable {
     public static final Duration CALM = Duration.ofSeconds(20);
     /** Long enough for Kubernetes, too, to give up on a node. */
     private static final Duration KUBELET_OUTAGE = Duration.ofSeconds(60);
+    /** How long a group may stay Ready after its instance has died. It is the default period of a readiness probe. */
+    private static final Duration STATUS_DELAY = Duration.ofSeconds(10);
 
     /**
      * @param outage the longest time between two acknowledged commits, from the failure until after its repair
@@ -123,7 +125,12 @@ public final class DatabaseCluster implements AutoCloseable {
         failure.inject(this, active, others);
         var problems = new LinkedHashSet<String>();
         switch (failure.outcome()) {
-            case MOVES -> awaitService(node -> !node.equals(activeName), problems);
+            case MOVES -> {
+                if (failure == Failure.CONTAINERD_HANGS) {
+                    awaitDeparture(activeName, failedAt, problems);
+                }
+                awaitService(node -> !node.equals(activeName), problems);
+            }
             case RECOVERS -> awaitService(_ -> true, problems);
             case STAYS ->
                 awaitCommitsAfter(failedAt.plus(failure == Failure.API_SERVER_DOWN ? apiServerOutage : KUBELET_OUTAGE));
@@ -159,6 +166,20 @@ public final class DatabaseCluster implements AutoCloseable {
         plane.kubectl("-n", Postgres.NAMESPACE, "patch", "resourcegroup", Postgres.GROUP, "--type=merge", "-p",
                 "spec: {nodes: %s, quorum: {voters: %s}}".formatted(hosts.stream().map(RealNode::name).toList(),
                         voters.stream().map(RealNode::name).toList()));
+    }
+
+    /** Waits until the group has left the node on which its instance has died, and checks that it does not claim to be ready there. */
+    private void awaitDeparture(String node, Instant diedAt, Set<String> problems) {
+        await("the group leaves " + node, () -> {
+            var isOverdue = Instant.now().isAfter(diedAt.plus(STATUS_DELAY));
+            var isReady = groups.status(Postgres.GROUP, "Ready").equals("True");
+            var isStalled = groups.status(Postgres.GROUP, "Stalled").equals("True");
+            var hasLeft = !node.equals(groups.activeNode(Postgres.GROUP));
+            if (isOverdue && isReady && !hasLeft) {
+                problems.add("the group was Ready although its instance had died");
+            }
+            return hasLeft || isStalled;
+        });
     }
 
     private void awaitService(Predicate<String> isExpectedNode, Set<String> problems) {

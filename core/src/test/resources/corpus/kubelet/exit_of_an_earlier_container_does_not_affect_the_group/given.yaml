@@ -1,0 +1,5 @@
+story: "The agent reports the exit of a container that the kubelet has already replaced."
+group: {nodes: [n202, n208, n214]}
+record: {epoch: 1, claim: held n202, instances: ["db-0 on n202"], votes: [db-0]}
+pods: {db-0: "on n202, held, epoch 1, ready"}
+agents: [halts db-0, lease held, revocable, exited earlier]
