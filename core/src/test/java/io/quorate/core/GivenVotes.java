@@ -58,7 +58,7 @@ final class GivenVotes {
      * <li>{@code voteless 45s}: {@code votesFreeFor}
      * <li>{@code asked}: {@code sealRequested}
      * <li>{@code sealed} for the record's epoch, or {@code sealed 3}: {@code sealedConfig}
-     * <li>{@code lease held}, {@code revocable}, {@code holder has sealed}: {@code lease}
+     * <li>{@code lease held}, {@code revocable}, {@code connecting}, {@code holder has sealed}: {@code lease}
      * </ul>
      */
     static AgentObservations observations(List<String> facts, long epoch, List<String> owners) {
@@ -83,7 +83,7 @@ final class GivenVotes {
                 argument(facts, "sealed ").map(e -> config(Long.parseLong(e), owners))
                         .or(() -> config.filter(_ -> facts.contains("sealed"))),
                 new AgentObservations.Lease(facts.contains("lease held"), facts.contains("revocable"),
-                        facts.contains("holder has sealed")));
+                        facts.contains("connecting"), facts.contains("holder has sealed")));
     }
 
     private static Map<String, String> unavailableAgents(List<String> facts) {

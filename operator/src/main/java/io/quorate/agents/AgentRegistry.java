@@ -268,6 +268,7 @@ public final class AgentRegistry implements Agents {
 
     @Override
     public synchronized AgentObservations observations(String uid, GroupRecord record) {
+        connectivity.recordReconciliation();
         var current = observe(uid, record);
         lastObservations.put(uid, current);
         current.isolatedNodes().forEach(node -> isolations.recordIsolation(node, uid));
@@ -324,6 +325,7 @@ public final class AgentRegistry implements Agents {
         return new AgentObservations.Lease(holder.filter(state -> holdsLease(state, voting)).isPresent(),
                 voting.isSealQuorum(
                         connected.and(v -> !v.node().equals(activeNode) && agents.get(v.node()).canRevokeVotes())),
+                Lists.any(voting.voters(), v -> !v.node().equals(activeNode) && connectivity.awaitsFirstSync(v)),
                 holder.filter(state -> state.sealedEpoch() >= voting.epoch()).isPresent());
     }
 

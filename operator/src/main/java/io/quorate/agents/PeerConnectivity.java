@@ -36,6 +36,8 @@ final class PeerConnectivity {
 
     private final Supplier<Duration> clock;
     private final Duration startedAt;
+    /** Unlike {@link #startedAt}, this excludes the time as a standby. */
+    private Optional<Duration> firstReconciliation = Optional.empty();
     private final Map<Member, Duration> lastSync = new HashMap<>();
     /** Since when the active node has had no lease although a majority could vote for it, by group UID. */
     private final Map<String, Duration> leaselessSince = new HashMap<>();
@@ -61,6 +63,16 @@ final class PeerConnectivity {
     }
 
     void recordSync(Member agent) { lastSync.put(agent, clock.get()); }
+
+    void recordReconciliation() {
+        firstReconciliation = firstReconciliation.or(() -> Optional.of(clock.get()));
+    }
+
+    /** Returns whether the agent has not synced, and may still be looking for this operator after a change of leader. */
+    boolean awaitsFirstSync(Member agent) {
+        return !lastSync.containsKey(agent)
+                && firstReconciliation.filter(at -> clock.get().minus(at).compareTo(SYNC_TIMEOUT) >= 0).isEmpty();
+    }
 
     /** Returns whether the first agent's latest sync is more recent than the second's. */
     boolean syncedAfter(Member one, Member other) {

@@ -96,6 +96,25 @@ class AgentRegistryTest {
     }
 
     @Test
+    void former_standby_waits_for_the_first_sync_of_the_other_voters_for_a_limited_time() {
+        var guarded = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
+        now = now.plusHours(1);
+        assertThat(observe(guarded).lease().votersConnecting()).isTrue();
+        sync(2, List.of(voterState(false, 0)));
+        assertThat(observe(guarded).lease().votersConnecting()).isTrue();
+
+        now = now.plus(PeerConnectivity.SYNC_TIMEOUT);
+        assertThat(observe(guarded).lease().votersConnecting()).isFalse();
+    }
+
+    @Test
+    void new_leader_does_not_wait_for_the_agent_of_the_active_node() {
+        Stream.of(2, 3).forEach(node -> sync(node, List.of(voterState(false, 0))));
+
+        assertThat(observe(AssignmentPlannerTest.RUNNING + "  votes: [db-0]").lease().votersConnecting()).isFalse();
+    }
+
+    @Test
     void revoked_votes_are_not_withdrawn_and_only_the_holders_own_seal_shows_that_it_lives() {
         var guarded = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
         reconcile(guarded);

@@ -3,6 +3,7 @@ package io.quorate.core.proof;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
+import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.ObservedPod;
 import io.quorate.core.step.Step;
 import java.util.List;
@@ -22,6 +23,12 @@ public final class Sealing {
                 ? List.of()
                 : List.of(new Step.AskSeal(s.state().surroundings().testimony().sealableConfig().orElseThrow(),
                         Remedies.names(unproven) + " no longer had enough votes"));
+    }
+
+    /** Returns whether a new leader does not know yet if the voters can prove the stop on this lost node. */
+    public static boolean awaitsVoters(Situation s, ObservedNode node) {
+        return s.lost(node.name()) && s.guarded(node)
+                && s.state().surroundings().testimony().lease().votersConnecting();
     }
 
     /**

@@ -8,6 +8,7 @@ import io.quorate.core.owners.Succession;
 import io.quorate.core.owners.Unsatisfiable;
 import io.quorate.core.proof.Fencing;
 import io.quorate.core.proof.Remedies;
+import io.quorate.core.proof.Sealing;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Instance;
@@ -184,10 +185,15 @@ final class StalledCondition {
                         f -> f.state() == ObservedFence.State.FAILED || f.state() == ObservedFence.State.CONTRADICTED);
         var asked = node.fencer() == ObservedNode.Fencer.PERSON;
         return s.declaredOff(node) || s.lost(node.name()) && s.provable(node) && !failed && !asked
-                || Revocation.applies(s, node) && Revocation.obstacle(s, node).filter(Refusal::lasting).isEmpty()
+                || Revocation.applies(s, node) && !fenceIsOnlyRemedy(s, node) || Sealing.awaitsVoters(s, node)
                 || s.agentAloneIsLost(node) && !Fencing.overdue(s, instance)
                 || node.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced) && !failed && !asked
                         && Fencing.needed(s, instance);
+    }
+
+    /** While the claim is held, {@link #lost} reports what blocks the revocation, and a fence would not remove that. */
+    private static boolean fenceIsOnlyRemedy(Situation s, ObservedNode node) {
+        return Failover.refusal(s).isEmpty() && Revocation.obstacle(s, node).filter(Refusal::lasting).isPresent();
     }
 
     private static Optional<Refusal> constraints(Situation s) {

@@ -2,6 +2,7 @@ package io.quorate.core.rules;
 
 import io.quorate.core.owners.Situation;
 import io.quorate.core.proof.Remedies;
+import io.quorate.core.proof.Sealing;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.spec.Declaration;
@@ -62,6 +63,10 @@ public final class Failover {
         }
         if (Revocation.applies(s, node)) {
             return Revocation.obstacle(s, node).map(r -> r.to("Failover from " + node.name()));
+        }
+        if (Sealing.awaitsVoters(s, node)) {
+            return Optional.of(Refusal.passing("Failover from " + node.name(), "Settling",
+                    "The operator has a new leader, which waits for the agents of the other nodes to connect. No action is needed."));
         }
         return refuse(node, "EvidenceMissing",
                 s.lost(node.name()) ? remedy(s) : "Node " + node.name() + " is not Ready" + unfenced(node));

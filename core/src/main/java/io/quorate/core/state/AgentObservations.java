@@ -47,10 +47,11 @@ public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded,
     /**
      * @param held whether the active node's agent reports a valid lease
      * @param revocable whether enough of the other voters for a seal are connected, and stop voting on request
+     * @param votersConnecting whether the operator has only just become the leader, and one of the other voters has not synced yet
      * @param sealedByHolder whether the active node's agent has sealed the epoch too. That agent therefore outlived its lease
      */
-    public record Lease(boolean held, boolean revocable, boolean sealedByHolder) {
-        public static final Lease UNKNOWN = new Lease(false, false, false);
+    public record Lease(boolean held, boolean revocable, boolean votersConnecting, boolean sealedByHolder) {
+        public static final Lease UNKNOWN = new Lease(false, false, false, false);
     }
 
     /** The reasons for withdrawing a group's votes. */

@@ -1,0 +1,22 @@
+steps: []
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+active: "n202, epoch 1"
+resources:
+  - "main: db-0 InDoubt"
+conditions:
+  Ready: "FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals). The operator has a new leader, which waits for the agents of the other nodes to connect. No action is needed."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: "UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). The operator has a new leader, which waits for the agents of the other nodes to connect. No action is needed."
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
+  Suspended: FALSE Quorate
+  Stalled: FALSE NoPersonNeeded
+  ReadyToFailOver: FALSE NoMargin — The group would lose quorum if n208 or n214 failed.
+votes:
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  n208: "counted, READY Eligible"
+  n214: "counted, READY Eligible"
+in doubt:
+  - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested, SelfFenced"
+not done:
+  - "Failover from n202: Settling — The operator has a new leader, which waits for the agents of the other nodes to connect. No action is needed."
+look again: 15s

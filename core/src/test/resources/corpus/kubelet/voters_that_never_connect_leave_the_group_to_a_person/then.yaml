@@ -1,0 +1,22 @@
+steps: []
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+active: "n202, epoch 1"
+resources:
+  - "main: db-0 InDoubt"
+conditions:
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (no heartbeats). The other nodes may still be voting for n202. Restore its connection to the API server, or power it off: once it has lost their votes, the group fails over automatically. If it does not, make sure that the machine is off, then run `kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals).
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
+  Suspended: FALSE Quorate
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (no heartbeats). The other nodes may still be voting for n202. Restore its connection to the API server, or power it off: once it has lost their votes, the group fails over automatically. If it does not, make sure that the machine is off, then run `kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
+  ReadyToFailOver: FALSE NoMargin — The group would lose quorum if n208 or n214 failed.
+votes:
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  n208: "counted, READY Eligible"
+  n214: "counted, READY Eligible"
+in doubt:
+  - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested, SelfFenced"
+not done:
+  - "Failover from n202: EvidenceMissing — The other nodes may still be voting for n202. Restore its connection to the API server, or power it off: once it has lost their votes, the group fails over automatically. If it does not, make sure that the machine is off, then run `kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
+look again: 15s
