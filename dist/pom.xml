@@ -242,7 +242,6 @@
               <arguments>
                 <argument>--enable-native-access=ALL-UNNAMED</argument>
                 <argument>--sun-misc-unsafe-memory-access=allow</argument>
-                <argument>-Djava.io.tmpdir=${project.build.directory}</argument>
                 <argument>-cp</argument>
                 <argument>${image}/quorate.jar</argument>
                 <argument>io.quorate.agent.AgentRehearsal</argument>

@@ -1,6 +1,7 @@
 package io.quorate.agent;
 
 import io.grpc.CallOptions;
+import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.netty.channel.nio.NioEventLoopGroup;
@@ -25,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +41,7 @@ final class AgentRehearsal {
 
     /** Long enough for several voting rounds. */
     private static final Duration RUN_TIME = Duration.ofSeconds(4);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final String POD_UID = "8a7d";
     private static final int EXIT_ON_SIGTERM = 143;
 
@@ -46,7 +49,27 @@ final class AgentRehearsal {
 
     /** @param agentCommand the command line that starts the agent */
     public static void main(String[] agentCommand) throws IOException, InterruptedException, GeneralSecurityException {
+        // Not in the build directory, which can be nested too deeply: the path of a Unix socket is limited to about 100 bytes.
         var root = Files.createTempDirectory("agent");
+        var exitCode = 1;
+        try {
+            exitCode = rehearse(agentCommand, root) == EXIT_ON_SIGTERM ? 0 : 1;
+        } catch (StatusRuntimeException e) {
+            System.err
+                    .println("The agent did not start the training run's pod; see its errors above: " + e.getMessage());
+        } finally {
+            try (var files = Files.walk(root)) {
+                for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+        }
+        System.exit(exitCode);
+    }
+
+    /** Returns the agent's exit code. */
+    private static int rehearse(String[] agentCommand, Path root)
+            throws IOException, InterruptedException, GeneralSecurityException {
         var cgroup = Files.createDirectories(root.resolve("cgroups/kubepods/pod" + POD_UID));
         Files.writeString(cgroup.resolve("cgroup.freeze"), "0");
         var stateDirectory = root.resolve("w1");
@@ -67,10 +90,14 @@ final class AgentRehearsal {
                     "QUORATE_CONTROL_GROUPS", root + "/cgroups", "QUORATE_IDENTITY", root + "/identity",
                     "QUORATE_OPERATOR", operator.url(), "QUORATE_PATIENCE", "0"));
             var process = command.start();
-            publishVolume(root);
-            Thread.sleep(RUN_TIME);
-            process.destroy();
-            System.exit(process.waitFor() == EXIT_ON_SIGTERM ? 0 : 1);
+            try {
+                publishVolume(root);
+                Thread.sleep(RUN_TIME);
+            } finally {
+                process.destroy();
+                process.waitFor();
+            }
+            return process.exitValue();
         }
     }
 
@@ -109,6 +136,6 @@ final class AgentRehearsal {
                 .putVolumeContext("csi.storage.k8s.io/pod.uid", POD_UID).build();
         ClientCalls.blockingUnaryCall(channel, UnaryService.descriptor("csi.v1.Node/NodePublishVolume",
                 NodePublishVolumeRequest.parser(), NodePublishVolumeResponse.parser()),
-                CallOptions.DEFAULT.withWaitForReady(), request);
+                CallOptions.DEFAULT.withWaitForReady().withDeadlineAfter(START_TIMEOUT), request);
     }
 }
