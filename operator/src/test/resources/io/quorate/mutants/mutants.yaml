@@ -700,7 +700,9 @@
 - {rule: a node that others have lost and its Lease has not is not fenced, file: core/proof/Fencing.java, find: "s.silent(instance.node()) &&", replace: "s.lost(instance.node()) &&"}
 - {rule: who waits long before it leaves a node does so, file: core/state/GroupState.java, find: "&& !declared.failover().patient()", replace: ""}
 - {rule: an epoch that was sealed is used up, file: core/rules/ClaimReview.java, find: "if (sealed(record, claim)) {", replace: "if (false) {"}
-- {rule: a kubelet that answers has its time to stop what nobody may have halted, file: core/proof/Settlement.java, find: "!s.outlives(instance.node()) ||", replace: "true ||"}
+- {rule: a kubelet that answers has its time to stop what nobody may have halted, file: core/proof/Settlement.java, find: "&& s.outlives(instance.node())", replace: "&& false"}
+- {rule: a silent kubelet has its time to stop a pod that it started, file: core/proof/Settlement.java, find: "(started ||", replace: "("}
+- {rule: a kubelet that answers has its time even if it reports no container, file: core/proof/Settlement.java, find: "|| !s.silent(instance.node()))", replace: ")"}
 - {rule: only a seal of the holder itself shows that its agent lives, file: agents/AgentRegistry.java, find: "holder.filter(state -> state.sealedEpoch() >= voting.epoch())", replace: "holder"}
 - {rule: a group is suspended once its lease is lost, file: core/owners/Situation.java, find: "state.surroundings().testimony().lease().held() &&", replace: ""}
 - {rule: votes are revoked only if the group allows it, file: core/rules/Revocation.java, find: "s.declared().failover().revokesVotes() &&", replace: ""}

@@ -4,7 +4,9 @@ import io.quorate.core.owners.Situation;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
+import io.quorate.core.record.Lists;
 import io.quorate.core.record.Machine;
+import io.quorate.core.state.ObservedContainer;
 import io.quorate.core.state.ObservedFence;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.ObservedPod;
@@ -108,13 +110,22 @@ public final class Settlement {
         if (!pod.map(ObservedPod::deleted).orElse(true)) {
             return instance;
         }
-        // A live kubelet gets its time to stop the pod, in case agent and guard are both dead. An agent that has sealed is not.
-        if (s.halted(instance)
-                && (s.state().surroundings().testimony().lease().sealedByHolder() || !s.outlives(instance.node())
-                        || Fencing.deadline(s, instance).filter(t -> t.isAfter(s.state().now())).isEmpty())) {
+        if (s.halted(instance) && !awaitsKubelet(s, instance)) {
             return instance.stopped(proof(s, Evidence.Kind.SelfFenced, ""));
         }
         return node.map(n -> ofNode(s, instance, pod, n)).orElse(instance);
+    }
+
+    /**
+     * Returns whether a kubelet that has outlived the votes still has time to stop the pod, in case agent and guard are both dead. An
+     * agent that has sealed is alive. A kubelet that fell silent before it started any container has nothing to stop.
+     */
+    private static boolean awaitsKubelet(Situation s, Instance instance) {
+        var started = s.pod(instance).filter(p -> Lists.any(p.containers(), ObservedContainer::everStarted))
+                .isPresent();
+        return !s.state().surroundings().testimony().lease().sealedByHolder() && s.outlives(instance.node())
+                && (started || !s.silent(instance.node()))
+                && Fencing.deadline(s, instance).filter(t -> t.isAfter(s.state().now())).isPresent();
     }
 
     private static Instance ofNode(Situation s, Instance instance, Optional<ObservedPod> pod, ObservedNode node) {
