@@ -53,6 +53,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @EnableKubernetesMockClient(crud = true, https = false)
 class ObserverTest {
@@ -426,6 +428,15 @@ class ObserverTest {
         assertThat(table).containsOnlyKeys(Set.of("w1", "w2", "w3"), Set.of("w1", "w3"), Set.of("w1"), Set.of("w3"));
         assertThat(table.get(Set.of("w1"))).isEqualTo(new Readiness(true, "spec.quorum.expression is satisfied"));
         assertThat(table.get(Set.of("w3"))).isEqualTo(new Readiness(false, "spec.quorum.expression is not satisfied"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"o.labels[\"rack\"]", "o.labels['rack']", "o.labels.rack"})
+    void a_quorum_expression_that_reads_a_missing_label_names_the_node(String label) {
+        rule("online.exists(o, " + label + " == 'a')");
+
+        assertThat(observe().surroundings().wrong()).hasValueSatisfying(why -> assertThat(why)
+                .contains("node w1 has no label rack; ", "'rack' in o.labels"));
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A window that opens by the calendar of a place and stays open for a span of elapsed time. Its start belongs to it, its
@@ -29,6 +30,9 @@ public record CalendarWindow(ExecutionTime openings, ZoneId zone, Duration durat
 
     /** So many windows that follow each other without a break count as one that never closes. */
     private static final int JOINED = 1000;
+
+    /** The library reads SUN as 7. In a CronJob it is 0, so only a range that starts on another day may keep it. */
+    private static final Pattern FIRST_SUNDAY = Pattern.compile("(?i)(?<!(?:[1-7]|MON|TUE|WED|THU|FRI|SAT)-)\\bSUN\\b");
 
     /** A CronJob's fields and macros; a Sunday may be a 7, too. */
     private static final CronDefinition CRON = CronDefinitionBuilder.defineCron()
@@ -67,8 +71,9 @@ public record CalendarWindow(ExecutionTime openings, ZoneId zone, Duration durat
 
     private static ExecutionTime parse(String schedule) {
         try {
-            // A CronJob takes one for the other.
-            return ExecutionTime.forCron(new CronParser(CRON).parse(schedule.replace('?', '*')));
+            // A CronJob treats ? as *.
+            var normalized = FIRST_SUNDAY.matcher(schedule.strip().replace('?', '*')).replaceAll("0");
+            return ExecutionTime.forCron(new CronParser(CRON).parse(normalized));
         } catch (IllegalArgumentException e) {
             throw bad("schedule", schedule, "is not a valid cron schedule (" + e.getMessage() + ")",
                     "use five fields such as 0 2 * * 6, or a macro such as @weekly");

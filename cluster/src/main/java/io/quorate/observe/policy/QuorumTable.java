@@ -13,9 +13,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** Evaluates the rule {@code SufficientResources} for every set of online owners that the decision may ask about. */
 public final class QuorumTable {
+
+    /** Matches {@code labels['key']} and {@code labels.key}. */
+    private static final Pattern LABEL_ACCESS = Pattern.compile("labels(?:\\[\\s*['\"]([^'\"]+)['\"]|\\.(\\w+))");
 
     private final Expressions expressions = new Expressions(Expressions.Variable.ONLINE);
 
@@ -35,12 +39,30 @@ public final class QuorumTable {
                         new Readiness(yes, "spec.quorum.expression is " + (yes ? "satisfied" : "not satisfied")));
             } catch (Expressions.Invalid | Expressions.Unanswered e) {
                 if (questions.get(online)) {
-                    problems.add("spec.quorum.expression cannot be evaluated: " + e.getMessage()
+                    problems.add("spec.quorum.expression cannot be evaluated: "
+                            + missingLabel(expression, e.getMessage(), online, nodes).orElse(e.getMessage())
                             + "; until you correct the expression, quorum neither starts nor stops the group");
                 }
             }
         }
         return state.with(state.surroundings().answering(verdicts, problems.stream().findFirst()));
+    }
+
+    /** Explains an error that is about a label. The library's message has only the key. */
+    private static Optional<String> missingLabel(String expression, String error, Set<String> online,
+            Map<String, Node> nodes) {
+        return LABEL_ACCESS.matcher(expression).results()
+                .map(access -> Objects.requireNonNullElse(access.group(1), access.group(2)))
+                .filter(key -> error.equals(key) || error.contains("'" + key + "'")).findFirst()
+                .flatMap(key -> online.stream().sorted().map(nodes::get).filter(Objects::nonNull)
+                        .filter(node -> !labels(node).containsKey(key)).findFirst()
+                        .map(node -> "node " + node.getMetadata().getName() + " has no label " + key
+                                + "; label the node, or test for the label first, as in '" + key
+                                + "' in o.labels && ..."));
+    }
+
+    private static Map<String, String> labels(Node node) {
+        return Optional.ofNullable(node.getMetadata().getLabels()).orElse(Map.of());
     }
 
     private static List<Map<String, Object>> owners(Set<String> online, Map<String, Node> nodes) {
@@ -51,7 +73,6 @@ public final class QuorumTable {
         var allocatable = new HashMap<String, Double>();
         Optional.ofNullable(node.getStatus()).map(s -> s.getAllocatable()).orElse(Map.of())
                 .forEach((what, amount) -> allocatable.put(what, Quantity.getAmountInBytes(amount).doubleValue()));
-        return Map.of("name", node.getMetadata().getName(), "labels",
-                Optional.ofNullable(node.getMetadata().getLabels()).orElse(Map.of()), "allocatable", allocatable);
+        return Map.of("name", node.getMetadata().getName(), "labels", labels(node), "allocatable", allocatable);
     }
 }

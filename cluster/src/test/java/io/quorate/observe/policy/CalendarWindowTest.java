@@ -200,4 +200,21 @@ class CalendarWindowTest {
                 .hasMessage("spec.failback.window.duration \"" + duration + "\" " + why + "; use a duration such as 2h"
                         + " or 90m");
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 2 * * SUN-THU     | 0 2 * * 0,1,2,3,4
+            0 2 * * sun-2,SAT   | 0 2 * * 0,1,2,6
+            0 2 * * SUN-SAT/2   | 0 2 * * 0,2,4,6
+            0 2 * * SUN-SUN     | 0 2 * * 0
+            0 2 * * FRI-SUN     | 0 2 * * 5,6,0
+            ' 0  2 * * 6 '      | 0 2 * * 6
+            '@weekly '          | 0 0 * * 0
+            """)
+    void day_names_and_blanks_mean_what_they_mean_in_a_cron_job(String schedule, String plain) {
+        for (var day = 1; day <= 7; day++) {
+            var noon = at("2026-11-0" + day + "T12:00:00Z");
+            assertThat(berlin(schedule, "1m").at(noon)).isEqualTo(berlin(plain, "1m").at(noon));
+        }
+    }
 }

@@ -157,7 +157,7 @@ final class GroupManifest {
                         automatic + "!has(self.soakTime) || !self.soakTime.matches('[1-9]')",
                         "spec.failback.soakTime: requires policy Automatic; set that policy or remove soakTime")));
         var window = failback.getProperties().get("window").getProperties();
-        Field.form(window.get("schedule"), 100, "^(@[a-z]{5,}|\\S+( +\\S+){4})$",
+        Field.form(window.get("schedule"), 100, "^\\s*(@[a-z]{5,}|\\S+(\\s+\\S+){4})\\s*$",
                 "spec.failback.window.schedule: must have five fields as in a CronJob, such as 0 2 * * 6, or be a macro such as @daily");
         Field.length(window.get("timeZone"), 1, 64);
         window.get("timeZone").setDefault(JsonNodeFactory.instance.textNode("UTC"));
