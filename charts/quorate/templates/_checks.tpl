@@ -30,6 +30,9 @@
 {{- if not .Values.operator.image.repository }}
 {{- fail "operator.image.repository: must not be empty; set it to the repository of the operator's image, for example registry.example.com/quorate/operator" }}
 {{- end }}
+{{- if regexMatch ":[^/@]*$" .Values.operator.image.repository }}
+{{- fail (printf "operator.image.repository: %q includes a tag; move the tag to operator.image.tag" .Values.operator.image.repository) }}
+{{- end }}
 {{- if and (eq (.Values.admission.gate | default "Auto") "Policy") (semverCompare "<1.36.0-0" .Capabilities.KubeVersion.Version) }}
 {{- fail (printf "admission.gate: \"Policy\" requires Kubernetes 1.36 or later, but the cluster runs %s; use Auto" .Capabilities.KubeVersion.Version) }}
 {{- end }}
@@ -44,7 +47,7 @@
 {{- include "quorate.duration" (list "agent.hold" .Values.agent.hold 3 "3s" 30 "30s") }}
 {{- range $field := list "folder" "kubeletFolder" }}
 {{- $folder := index $.Values.agent $field }}
-{{- if not (or (regexMatch "^(/[A-Za-z0-9._-]+)+$" $folder) (and (eq $field "kubeletFolder") (not $folder))) }}
+{{- if not (or (regexMatch "^(/[A-Za-z0-9._-]+)+/?$" $folder) (and (eq $field "kubeletFolder") (not $folder))) }}
 {{- fail (printf "agent.%s: %q is not a valid absolute path; use a path such as %s" $field $folder (eq $field "folder" | ternary "/var/lib/quorate" "/var/lib/kubelet")) }}
 {{- end }}
 {{- end }}

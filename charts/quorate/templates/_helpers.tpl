@@ -288,7 +288,7 @@ volumeMounts:
 {{/* The kubelet's --root-dir. k0s is detected by its version, and MicroK8s by a node label. */}}
 {{- define "quorate.kubeletFolder" -}}
 {{- $nodes := list }}
-{{- if .Values.agent.kubeletFolder }}{{ .Values.agent.kubeletFolder }}
+{{- if .Values.agent.kubeletFolder }}{{ trimSuffix "/" .Values.agent.kubeletFolder }}
 {{- else if contains "+k0s" .Capabilities.KubeVersion.Version }}/var/lib/k0s/kubelet
 {{- else }}
 {{- range (lookup "v1" "Node" "" "").items }}

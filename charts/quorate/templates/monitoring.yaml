@@ -1,9 +1,7 @@
 {{- /* Defaults for an upgrade with --reuse-values from a release that did not have these values. */}}
 {{- $monitoring := merge (dict) (.Values.monitoring | default dict) (dict "interval" "30s" "runbook" "docs/runbook.md") }}
 {{- if $monitoring.enabled }}
-{{- if not (regexMatch "^([1-9][0-9]?|1[01][0-9]|120)s$" $monitoring.interval) }}
-{{- fail (printf "monitoring.interval: %q is out of range; it must be from 1s to 120s" $monitoring.interval) }}
-{{- end }}
+{{- include "quorate.duration" (list "monitoring.interval" $monitoring.interval 1 "1s" 120 "120s") }}
 {{- if .Values.operator.enabled }}
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor

@@ -137,6 +137,7 @@ class ChartTest {
     void agents_look_for_the_kubelet_where_the_platform_has_it(ControlPlane plane) throws IOException {
         looksIn("/var/lib/kubelet", HelmChart.dryRun(plane));
         looksIn("/data/kubelet", HelmChart.dryRun(plane, "--set", "agent.kubeletFolder=/data/kubelet"));
+        looksIn("/data/kubelet", HelmChart.dryRun(plane, "--set", "agent.kubeletFolder=/data/kubelet/"));
         looksIn("/var/lib/k0s/kubelet",
                 HelmChart.dryRun(plane, "--kube-version", HelmChart.kubeVersion(plane) + "+k0s"));
 
@@ -290,6 +291,7 @@ class ChartTest {
             "operator.massSilenceDelay=61m | operator.massSilenceDelay: \"61m\" is out of range; it must be from 0s to 1h",
             "operator.leaseName=a.b | operator.leaseName: \"a.b\" is not a valid Lease name; use up to 63 lowercase letters",
             "operator.image.repository= | operator.image.repository: must not be empty; set it to the repository of the operator's image",
+            "operator.image.repository=registry.example.com:5000/quorate:1.0 | includes a tag; move the tag to operator.image.tag",
             "operator.kubeletManagers={} | operator.kubeletManagers[0]: \"\" is not a valid field manager name; use one name per entry",
             "operator.logLevel=trace | '/operator/logLevel': value must be one of 'debug', 'info', 'warn', 'error'",
             "agent.logLevel=trace | '/agent/logLevel': value must be one of 'debug', 'info', 'warn', 'error'",
@@ -307,6 +309,14 @@ class ChartTest {
     void a_wrong_value_is_refused_before_anything_is_installed(String value, String told, ControlPlane plane) {
         assertThatThrownBy(() -> HelmChart.template(plane, "--set", value)).isInstanceOf(CommandFailed.class)
                 .hasMessageContaining(told);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"registry.example.com:5000/quorate, v1", "registry.example.com/quorate@sha256, c0ffee"})
+    void a_repository_may_have_a_port_or_take_a_digest(String repository, String tag, ControlPlane plane) {
+        assertThat(HelmChart.template(plane, "--set",
+                "operator.image.repository=" + repository + ",operator.image.tag=" + tag))
+                .contains(repository + ":" + tag);
     }
 
     private static <T extends HasMetadata> List<T> all(List<HasMetadata> made, Class<T> type, String name) {

@@ -78,9 +78,16 @@ class MonitoringTest {
                 .isEqualTo(render(plane, "--set", "monitoring.enabled=true"));
     }
 
+    @Test
+    void the_interval_may_be_given_in_minutes(ControlPlane plane) {
+        var monitor = one(render(plane, "--set", "monitoring.enabled=true,monitoring.interval=1m"), "PodMonitor");
+
+        assertThat(monitor.at("/spec/podMetricsEndpoints/0/interval").asText()).isEqualTo("1m");
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-            "interval=soon | monitoring.interval: \"soon\" is out of range; it must be from 1s to 120s",
+            "interval=soon | monitoring.interval: \"soon\" is not a valid duration; use a value such as 20s",
             "interval=5m | monitoring.interval: \"5m\" is out of range; it must be from 1s to 120s",
             "label.release=x | additional properties 'label' not allowed"})
     void an_invalid_value_is_rejected(String value, String message, ControlPlane plane) {
