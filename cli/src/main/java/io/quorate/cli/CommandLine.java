@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.quorate.version.Version;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine.Command;
@@ -17,7 +19,8 @@ import picocli.CommandLine.ScopeType;
         CheckInstall.class,
         CheckAgents.class,
         CheckUninstall.class,
-        ApplyCrds.class}, description = "Administer Quorate. The commands use your kubeconfig and your credentials, as"
+        ApplyCrds.class,
+        PrintVersion.class}, description = "Administer Quorate. The commands use your kubeconfig and your credentials, as"
                 + " kubectl does.")
 public final class CommandLine {
 
@@ -25,6 +28,9 @@ public final class CommandLine {
 
     @Option(names = "--context", scope = ScopeType.INHERIT, paramLabel = "NAME", description = "The kubeconfig context to use. Default: the current context")
     private String context;
+
+    @Option(names = "--kubeconfig", scope = ScopeType.INHERIT, paramLabel = "FILE", description = "The kubeconfig file to use. Default: $KUBECONFIG, or ~/.kube/config")
+    private Path kubeconfig;
 
     private CommandLine() {}
 
@@ -46,7 +52,17 @@ public final class CommandLine {
 
     /** As kubectl would connect. In an incident the API server may be slow, and who asks can wait. */
     KubernetesClient client() {
-        var config = Config.autoConfigure(context);
+        if (kubeconfig != null && !(Files.isRegularFile(kubeconfig) && Files.isReadable(kubeconfig))) {
+            throw new IllegalArgumentException(
+                    "--kubeconfig " + kubeconfig + ": cannot read the file; check its path and permissions");
+        }
+        var config = kubeconfig == null
+                ? Config.autoConfigure(context)
+                : Config.fromKubeconfig(context, kubeconfig.toFile());
+        if (kubeconfig != null && context == null && config.getCurrentContext() == null) {
+            throw new IllegalArgumentException(
+                    "--kubeconfig " + kubeconfig + ": the file has no current context; select one with --context");
+        }
         if (context != null && (config.getCurrentContext() == null
                 || !context.equals(config.getCurrentContext().getName()))) {
             throw new IllegalArgumentException("--context " + context

@@ -66,7 +66,8 @@ final class ConfirmStopped implements Callable<Integer> {
     }
 
     private int confirm(KubernetesClient client) {
-        var all = doubts(client);
+        var everywhere = doubts(client);
+        var all = everywhere.stream().filter(d -> node.equals(d.instance().node())).toList();
         var accepting = all.stream().filter(Doubt::accepts).toList();
         if (accepting.isEmpty() && !all.isEmpty()) {
             return refuse("A manual confirmation is not accepted for " + words(all) + ": spec.fencing.evidence does"
@@ -75,7 +76,10 @@ final class ConfirmStopped implements Callable<Integer> {
         var boots = new TreeMap<String, List<Doubt>>(accepting.stream()
                 .collect(Collectors.groupingBy(d -> Optional.ofNullable(d.instance().bootID()).orElse(""))));
         if (boots.isEmpty()) {
-            return refuse("No instance is in doubt on node " + node + ", so there is nothing to confirm");
+            var others = everywhere.stream().map(d -> d.instance().node()).filter(n -> n != null && !n.isEmpty())
+                    .distinct().sorted().collect(Collectors.joining(", "));
+            return refuse("No instance is in doubt on node " + node + ", so there is nothing to confirm"
+                    + (others.isEmpty() ? "" : ". Instances are in doubt on: " + others));
         }
         if (bootId == null || !boots.containsKey(bootId)) {
             var known = boots.entrySet().stream()
@@ -101,10 +105,10 @@ final class ConfirmStopped implements Callable<Integer> {
         return 0;
     }
 
-    private List<Doubt> doubts(KubernetesClient client) {
+    private static List<Doubt> doubts(KubernetesClient client) {
         return client.resources(ResourceGroup.class).inAnyNamespace().list().getItems().stream()
                 .filter(g -> g.getStatus() != null && g.getStatus().inDoubt() != null)
-                .flatMap(g -> g.getStatus().inDoubt().stream().filter(i -> node.equals(i.node()))
+                .flatMap(g -> g.getStatus().inDoubt().stream()
                         .map(i -> new Doubt(g.getMetadata().getNamespace() + "/" + g.getMetadata().getName(), i)))
                 .toList();
     }

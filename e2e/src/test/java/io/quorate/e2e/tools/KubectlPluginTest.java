@@ -42,15 +42,38 @@ class KubectlPluginTest {
     }
 
     @Test
+    void the_version_is_a_command_and_an_option() {
+        assertThat(quorate(CHECKOUT, "", "version")).isNotBlank().isEqualTo(quorate(CHECKOUT, "", "--version"));
+    }
+
+    @Test
+    @Sampled(affectedBy = Area.CLI)
+    void the_kubeconfig_may_be_given_before_or_after_the_command(Scene scene) {
+        var admin = "--kubeconfig=" + scene.plane().adminKubeconfig();
+        var here = "--namespaces=" + scene.namespace();
+
+        assertThat(quorate(CHECKOUT, "", admin, "check-uninstall", here)).contains("Quorate can be uninstalled");
+        assertThat(quorate(CHECKOUT, "", "check-uninstall", here, admin)).contains("Quorate can be uninstalled");
+        assertThatExceptionOfType(CommandFailed.class)
+                .isThrownBy(() -> quorate(CHECKOUT, "", "check-uninstall", admin + ".missing"))
+                .satisfies(e -> assertThat(e.stderr()).hasLineCount(1).contains(".missing: cannot read the file"));
+    }
+
+    @Test
     @Sampled(affectedBy = Area.CLI)
     void a_node_on_which_nothing_is_in_doubt_cannot_be_confirmed(Scene scene) {
+        scene.active(Scene.STATEFUL_SET);
+        scene.node(1).crash();
+        scene.awaitReason("Stalled", "FenceNeeded");
         assertThatExceptionOfType(CommandFailed.class)
                 .isThrownBy(() -> quorate(CHECKOUT, scene.plane().adminKubeconfig().toString(), "confirm-stopped",
                         "elsewhere"))
                 .satisfies(e -> {
                     assertThat(e.exitCode()).isEqualTo(1);
                     assertThat(e.stderr().strip())
-                            .isEqualTo("No instance is in doubt on node elsewhere, so there is nothing to confirm");
+                            .startsWith(
+                                    "No instance is in doubt on node elsewhere, so there is nothing to confirm. Instances are in doubt on: ")
+                            .contains(scene.node(1).name());
                 });
     }
 
