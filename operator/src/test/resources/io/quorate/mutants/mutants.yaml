@@ -404,8 +404,8 @@
 - {rule: the group's own room is not in its way, file: observe/capacity/RoomReading.java, find: ".filter(a -> !a.groupUid().equals(declared.uid()))", replace: ""}
 - {rule: what has ended uses no room, file: observe/capacity/NodeLoads.java, find: ".filter(p -> TERMINAL_PHASES.stream().noneMatch(e -> e.equals(p.getStatus().getPhase())))", replace: ""}
 - {rule: a taint that is not tolerated keeps off, file: observe/capacity/Barriers.java, find: ".filter(t -> pod.getSpec().getTolerations().stream().noneMatch(x -> tolerates(x, t)))", replace: ".filter(t -> false)"}
-- {rule: a volume that is elsewhere keeps off, file: observe/capacity/Barriers.java, find: ".filter(v -> !selected(v.getValue(), labels))", replace: ".filter(v -> false)"}
-- {rule: the present node's name is no barrier to the next, file: observe/capacity/Barriers.java, find: "return term.getMatchExpressions().stream()", replace: "return java.util.stream.Stream.concat(term.getMatchFields().stream(), term.getMatchExpressions().stream())"}
+- {rule: a volume that is elsewhere keeps off, file: observe/capacity/Barriers.java, find: ".filter(v -> !NodeTerms.of(v.getValue()).match(node))", replace: ".filter(v -> false)"}
+- {rule: the present node's name is no barrier to the next, file: observe/capacity/Barriers.java, find: "NodeTerms.withoutPin(p)", replace: "NodeTerms.of(p.getSpec())"}
 # Who is woken
 - {rule: an event on a node concerns the groups that list it, file: watch/Triggers.java, find: "return groups.byIndex(BY_NODE, node).stream();", replace: "return groups.list();"}
 - {rule: an event on a node concerns who has an instance in doubt there, file: watch/Triggers.java, find: "Stream.of(listed, owners, inDoubt,", replace: "Stream.of(listed, owners,"}

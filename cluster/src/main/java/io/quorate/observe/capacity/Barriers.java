@@ -2,13 +2,13 @@ package io.quorate.observe.capacity;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSelector;
-import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.Toleration;
+import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.quorate.observe.node.Nodes;
-import io.quorate.observe.policy.Selection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the scheduler would keep a group's pods off a node for: taints, labels, volumes. In words, the same each time. */
@@ -38,9 +37,11 @@ final class Barriers {
         var labels = Optional.ofNullable(node.getMetadata().getLabels()).orElse(Map.of());
         var barriers = new LinkedHashSet<String>();
         pods.forEach(p -> taints(node, p, Barriers::stays).forEach(barriers::add));
-        pods.forEach(p -> selector(labels, p).forEach(barriers::add));
-        pods.forEach(p -> affinity(labels, p).forEach(barriers::add));
-        volumes.entrySet().stream().filter(v -> !selected(v.getValue(), labels)).map(Map.Entry::getKey).sorted()
+        pods.forEach(p -> selector(labels, p.getSpec()).forEach(barriers::add));
+ pods.forEach(p -> topologySpread(labels, p.getSpec()).forEach(barriers::add));
+        pods.stream().flatMap(p -> NodeTerms.withoutPin(p).stream()).filter(terms -> !terms.match(node))
+                .forEach(terms -> barriers.add("the node does not match the pod's nodeAffinity: " + terms.describe()));
+        volumes.entrySet().stream().filter(v -> !NodeTerms.of(v.getValue()).match(node)).map(Map.Entry::getKey).sorted()
                 .forEach(v -> barriers.add("volume " + v + " is not accessible from the node"));
         return List.copyOf(barriers);
     }
@@ -87,36 +88,16 @@ final class Barriers {
         };
     }
 
-    private static Stream<String> selector(Map<String, String> labels, Pod pod) {
-        return Optional.ofNullable(pod.getSpec().getNodeSelector()).orElse(Map.of()).entrySet().stream()
+    private static Stream<String> selector(Map<String, String> labels, PodSpec spec) {
+        return Optional.ofNullable(spec.getNodeSelector()).orElse(Map.of()).entrySet().stream()
                 .filter(e -> !e.getValue().equals(labels.get(e.getKey()))).map(e -> e.getKey() + "=" + e.getValue())
                 .sorted().map(e -> "the node lacks the label " + e + ", which the pod's nodeSelector requires");
     }
 
-    private static Stream<String> affinity(Map<String, String> labels, Pod pod) {
-        return Optional.ofNullable(pod.getSpec().getAffinity()).map(a -> a.getNodeAffinity())
-                .map(a -> a.getRequiredDuringSchedulingIgnoredDuringExecution()).stream()
-                .filter(s -> !selected(s, labels))
-                .map(s -> "the node does not match the pod's nodeAffinity: " + s.getNodeSelectorTerms().stream()
-                        .map(Barriers::words).collect(Collectors.joining(" or ")));
-    }
-
-    private static boolean selected(NodeSelector selector, Map<String, String> labels) {
-        return selector.getNodeSelectorTerms().stream().anyMatch(t -> meets(t, labels));
-    }
-
-    /** By labels alone: the name of the present node stands in each pod whose gate was opened. */
-    private static boolean meets(NodeSelectorTerm term, Map<String, String> labels) {
-        return expressions(term).allMatch(s -> s.meets(labels));
-    }
-
-    private static String words(NodeSelectorTerm term) {
-        return expressions(term).map(Selection::words).collect(Collectors.joining(" and "));
-    }
-
-    private static Stream<Selection> expressions(NodeSelectorTerm term) {
-        return term.getMatchExpressions().stream()
-                .map(e -> new Selection(e.getKey(), e.getOperator(), e.getValues()));
+    private static Stream<String> topologySpread(Map<String, String> labels, PodSpec spec) {
+        return spec.getTopologySpreadConstraints().stream().filter(c -> "DoNotSchedule".equals(c.getWhenUnsatisfiable()))
+                .map(TopologySpreadConstraint::getTopologyKey).filter(key -> !labels.containsKey(key))
+                .map(key -> "the node lacks the label " + key + ", which the pod's topologySpreadConstraints require");
     }
 
     private static boolean blank(String text) { return text == null || text.isEmpty(); }

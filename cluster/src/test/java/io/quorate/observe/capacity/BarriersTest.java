@@ -72,11 +72,46 @@ class BarriersTest {
         assertBarrier(node(NO_TAINT), pod("affinity: {nodeAffinity: {" + required(terms) + "}}"), expected);
     }
 
-    /** So it is with each pod whose gate was opened. */
-    @Test
-    void the_name_of_the_present_node_is_no_barrier_to_the_next() {
-        assertBarrier(node(NO_TAINT), pod("affinity: {nodeAffinity: {" + required(
-                "{matchFields: [{key: metadata.name, operator: In, values: [w2]}]}") + "}}"), null);
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', nullValues = "-", textBlock = """
+            true  | In w2           | -
+            true  | In w1, In w2    | -
+            true  | In w2, In w2    | metadata.name=w2
+            true  | NotIn w1, In w2 | metadata.name not w1
+            true  | NotIn w1        | metadata.name not w1
+            false | In w1           | -
+            false | In w2           | metadata.name=w2
+            """)
+    void a_node_name_in_the_affinity_is_a_barrier_unless_it_is_the_pin(boolean hasEpoch, String names,
+            String expected) {
+        var fields = names.replaceAll("(\\w+) (w\\d)", "{key: metadata.name, operator: $1, values: [$2]}");
+        var pod = pod("affinity: {nodeAffinity: {" + required("{matchFields: [" + fields + "]}") + "}}");
+        pod.getMetadata().setAnnotations(hasEpoch ? Map.of("quorate.io/epoch", "1") : Map.of());
+
+        assertBarrier(node(NO_TAINT), pod,
+                expected == null ? null : "the node does not match the pod's nodeAffinity: " + expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"w1, 0", "w2, 1"})
+    void a_volume_may_name_its_node(String name, int barriers) {
+        var from = Manifests.read(
+                "nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: In, values: [" + name + "]}]}]",
+                NodeSelector.class);
+
+        assertThat(Barriers.of(node(NO_TAINT), List.of(), Map.of("disk", from))).hasSize(barriers);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', nullValues = "-", textBlock = """
+            zone | DoNotSchedule  | -
+            rack | ScheduleAnyway | -
+            rack | DoNotSchedule  | the node lacks the label rack, which the pod's topologySpreadConstraints require
+            """)
+    void a_required_spread_needs_its_topology_key(String key, String policy, String expected) {
+        assertBarrier(node(NO_TAINT),
+                pod("topologySpreadConstraints: [{topologyKey: " + key + ", whenUnsatisfiable: " + policy + "}]"),
+                expected);
     }
 
     @Test
