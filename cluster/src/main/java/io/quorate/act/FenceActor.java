@@ -1,6 +1,7 @@
 package io.quorate.act;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.FencingMethodType;
 import io.quorate.api.v1alpha1.NodeFence;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Carries attempts out, each by the kind of its method. What was begun already is not begun again. */
@@ -98,14 +100,16 @@ public final class FenceActor {
      * Why the method could fence nobody now, as far as that shows without doing it; empty if nothing is known against it.
      *
      * @param selected names of the nodes that it is to fence
+     * @param matchingNodes returns the names of the nodes on which a pod may run
      */
-    public Optional<Refusal> trouble(FencingMethod method, Set<String> selected) {
+    public Optional<Refusal> trouble(FencingMethod method, Set<String> selected,
+            Function<PodSpec, Set<String>> matchingNodes) {
         var trial = FenceRequest.of(namespace, "quorate-trial", new Machine("", "", "", "", "none"), Set.of("none"), 0,
                 "Trial");
         trial.getMetadata().setUid("trial");
         try {
             return switch (method.getSpec().type()) {
-                case Job -> jobs.trouble(trial, method, selected);
+                case Job -> jobs.trouble(trial, method, selected, matchingNodes);
                 case RemediationTemplate -> remediations.trouble(trial, method);
                 case Person -> Optional.empty();
             };

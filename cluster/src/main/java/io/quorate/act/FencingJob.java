@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -157,8 +158,10 @@ final class FencingJob {
      * Why it could not be begun now, or would never run; empty if nothing is known against it.
      *
      * @param selected names of the nodes that it is to fence
+     * @param matchingNodes returns the names of the nodes on which a pod may run
      */
-    Optional<Refusal> trouble(NodeFence trial, FencingMethod method, Set<String> selected) {
+    Optional<Refusal> trouble(NodeFence trial, FencingMethod method, Set<String> selected,
+            Function<PodSpec, Set<String>> matchingNodes) {
         var wanted = method.getSpec().job().podTemplate();
         var template = api.podTemplate(namespace, wanted).map(PodTemplate::getTemplate);
         if (template.isEmpty()) {
@@ -166,15 +169,16 @@ final class FencingJob {
         }
         api.rehearse(job(trial, name(trial, method, 1), wanted, Duration.ofHours(1), told(trial, Optional.empty(),
                 Set.of(), template.get())));
-        return pinned(template.get().getSpec()).filter(n -> selected.equals(Set.of(n)))
-                .flatMap(n -> FenceActor.refuse("NowhereToRun", "PodTemplate " + namespace + "/" + wanted
-                        + " restricts the Job to " + n + ", which is the node to be fenced; allow the Job to run on"
-                        + " another node"));
-    }
-
-    private static Optional<String> pinned(PodSpec spec) {
-        return Optional.ofNullable(spec.getNodeName()).or(() -> Optional.ofNullable(spec.getNodeSelector())
-                .map(s -> s.get("kubernetes.io/hostname")));
+        var hosts = matchingNodes.apply(template.get().getSpec());
+        var what = "PodTemplate " + namespace + "/" + wanted;
+        if (hosts.isEmpty()) {
+            return FenceActor.refuse("NowhereToRun",
+                    what + " matches no node; correct its nodeSelector, nodeAffinity or nodeName, or label a node");
+        }
+        return hosts.size() == 1 && hosts.equals(selected)
+                ? FenceActor.refuse("NowhereToRun", what + " restricts the Job to " + hosts.iterator().next()
+                        + ", which is the node to be fenced; allow the Job to run on another node")
+                : Optional.empty();
     }
 
     private String missing(String template) {

@@ -13,6 +13,7 @@ import io.quorate.act.FenceActor;
 import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.OutOfServicePolicy;
 import io.quorate.core.step.Refusal;
+import io.quorate.observe.capacity.Barriers;
 import io.quorate.observe.node.Fences;
 import io.quorate.observe.node.Nodes;
 import io.quorate.port.FencingApi;
@@ -94,7 +95,8 @@ public final class FencingMethodReconciler implements Reconciler<FencingMethod> 
         var chosen = all.stream().filter(n -> !Fences.selecting(Optional.of(n), List.of(method), List.of()).isEmpty())
                 .toList();
         var selected = chosen.stream().map(n -> n.getMetadata().getName()).collect(Collectors.toSet());
-        var trouble = actor.trouble(method, selected);
+        var trouble = actor.trouble(method, selected, spec -> all.stream().filter(n -> Barriers.selects(spec, n))
+                .map(n -> n.getMetadata().getName()).collect(Collectors.toSet()));
         var hints = Stream.of(FenceActor.hint(method), method.getSpec().outOfService() == OutOfServicePolicy.AfterFence
                 ? indistinct(chosen)
                 : "").filter(h -> !h.isEmpty());

@@ -110,9 +110,11 @@ class FencingMethodReconcilerTest {
             nodeName: w3                                | "{fencing: ''}" | NowhereToRun
             nodeName: w1                                | "{fencing: ''}" | TemplateFound
             nodeSelector: {kubernetes.io/hostname: w3}  | "{fencing: ''}" | NowhereToRun
-            nodeSelector: {fencing: none}               | "{fencing: ''}" | TemplateFound
+            nodeSelector: {fencing: ipmi}               | "{fencing: ''}" | TemplateFound
+            nodeSelector: {fencing: none}               | '{}'            | NowhereToRun
+            nodeName: w4                                | '{}'            | NowhereToRun
             """)
-    void a_job_cannot_fence_the_node_on_which_alone_it_runs(String pod, String selected, String reason) {
+    void a_job_needs_a_node_other_than_the_one_that_it_fences(String pod, String selected, String reason) {
         api.template = Optional.of(Manifests.read(
                 "{template: {spec: {" + pod + ", containers: [{name: fence}]}}}", PodTemplate.class));
 

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What the scheduler would keep a group's pods off a node for: taints, labels, volumes. In words, the same each time. */
-final class Barriers {
+public final class Barriers {
 
     /** What the operator has its own answers to. */
     private static final Set<String> OWN_CONCERN = Set.of("node.kubernetes.io/not-ready",
@@ -38,12 +38,20 @@ final class Barriers {
         var barriers = new LinkedHashSet<String>();
         pods.forEach(p -> taints(node, p, Barriers::stays).forEach(barriers::add));
         pods.forEach(p -> selector(labels, p.getSpec()).forEach(barriers::add));
- pods.forEach(p -> topologySpread(labels, p.getSpec()).forEach(barriers::add));
+        pods.forEach(p -> topologySpread(labels, p.getSpec()).forEach(barriers::add));
         pods.stream().flatMap(p -> NodeTerms.withoutPin(p).stream()).filter(terms -> !terms.match(node))
                 .forEach(terms -> barriers.add("the node does not match the pod's nodeAffinity: " + terms.describe()));
         volumes.entrySet().stream().filter(v -> !NodeTerms.of(v.getValue()).match(node)).map(Map.Entry::getKey).sorted()
                 .forEach(v -> barriers.add("volume " + v + " is not accessible from the node"));
         return List.copyOf(barriers);
+    }
+
+    /** Returns whether the node has the name and the labels that a pod requires. Taints and capacity are not considered. */
+    public static boolean selects(PodSpec spec, Node node) {
+        var labels = Optional.ofNullable(node.getMetadata().getLabels()).orElse(Map.of());
+        return (blank(spec.getNodeName()) || spec.getNodeName().equals(node.getMetadata().getName()))
+                && selector(labels, spec).findAny().isEmpty()
+                && NodeTerms.of(spec).map(t -> t.match(node)).orElse(true);
     }
 
     /** Claims whose volume is to be made on another node: the scheduler takes the pod nowhere else until then. */
@@ -95,7 +103,8 @@ final class Barriers {
     }
 
     private static Stream<String> topologySpread(Map<String, String> labels, PodSpec spec) {
-        return spec.getTopologySpreadConstraints().stream().filter(c -> "DoNotSchedule".equals(c.getWhenUnsatisfiable()))
+        return spec.getTopologySpreadConstraints().stream()
+                .filter(c -> "DoNotSchedule".equals(c.getWhenUnsatisfiable()))
                 .map(TopologySpreadConstraint::getTopologyKey).filter(key -> !labels.containsKey(key))
                 .map(key -> "the node lacks the label " + key + ", which the pod's topologySpreadConstraints require");
     }

@@ -127,7 +127,8 @@ class RightsTest {
                         .replace("$0", Cluster.INSTALLED),
                 FencingSteps.METHOD.replace("$1", "$2").formatted("ipmi", 10, "type: Job\n  job: {podTemplate: $2}")
                         .replace("$0", Cluster.INSTALLED));
-        scene.createIn(Cluster.INSTALLED, TEMPLATE.formatted("$1", "$2"), TEMPLATE.formatted("$2", "nobody"));
+        var tooLarge = TEMPLATE.replace("image: none", "image: none, resources: {requests: {cpu: 100000}}");
+        scene.createIn(Cluster.INSTALLED, TEMPLATE.formatted("$1", "$2"), tooLarge.formatted("$2", "$3"));
         var operator = scene.operator(TestOperator.installed(scene.namespace(), Optional.of("rights")),
                 Clock.systemUTC());
         scene.until("all runs at home, and is known to",
