@@ -220,7 +220,7 @@ spec:
                         - message: 'spec.failback.window.schedule: must have five
                             fields as in a CronJob, such as 0 2 * * 6, or be a macro
                             such as @daily'
-                          rule: self.matches(r'^(@[a-z]{5,}|\S+( +\S+){4})$')
+                          rule: self.matches(r'^\s*(@[a-z]{5,}|\S+(\s+\S+){4})\s*$')
                       timeZone:
                         default: UTC
                         description: The IANA name of the schedule's time zone, for
@@ -604,7 +604,7 @@ spec:
                           type: string
                           x-kubernetes-validations:
                           - message: must be the name of the object, such as orders-db
-                            rule: self.matches(r'^[^./%?#][^/%?#]*$')
+                            rule: self.matches(r'^[^./%?#{}\s][^/%?#{}\s]*$')
                       required:
                       - apiVersion
                       - kind

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 public final class ObjectReading {
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final int TOO_MANY_REQUESTS = 429;
     private static final Set<String> TRUE_IF_READY = Set.of("Ready", "Available");
     private static final Set<String> FALSE_IF_READY = Set.of("Stalled", "Reconciling");
 
@@ -63,8 +64,12 @@ public final class ObjectReading {
             return new Readiness(problem.isEmpty(), problem.map(p -> what + " " + p).orElse(""),
                     problem.isEmpty() && !failed(found.get()) ? job : still);
         } catch (ApiException e) {
-            if (e.code() != HttpURLConnection.HTTP_FORBIDDEN) {
+            // One object whose API fails, for example through its conversion webhook, must not block stops and failovers.
+            if (e.code() == HttpURLConnection.HTTP_UNAUTHORIZED || e.code() == TOO_MANY_REQUESTS) {
                 throw e;
+            }
+            if (e.code() != HttpURLConnection.HTTP_FORBIDDEN) {
+                return new Readiness(false, what + " cannot be read: " + e.getMessage(), before);
             }
             return new Readiness(false, what + " cannot be read because Quorate lacks the permission; grant get on its"
                     + " kind in a ClusterRole labelled quorate.io/watched: \"true\"", before);

@@ -74,7 +74,8 @@ final class GroupManifest {
         Field.apiVersion(ref.get("apiVersion"));
         Field.form(ref.get("kind"), 63, "^[A-Z][A-Za-z0-9]*$", "must be a kind, such as Service");
         // It becomes part of a path: whoever writes a group must not have the operator read elsewhere.
-        Field.form(ref.get("name"), 253, "^[^./%?#][^/%?#]*$", "must be the name of the object, such as orders-db");
+        Field.form(ref.get("name"), 253, "^[^./%?#{}\\s][^/%?#{}\\s]*$",
+                "must be the name of the object, such as orders-db");
         Field.length(fields.get("readiness").getProperties().get("expression"), 1, EXPRESSION);
     }
 
