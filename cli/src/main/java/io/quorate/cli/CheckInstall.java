@@ -46,7 +46,7 @@ final class CheckInstall implements Callable<Integer> {
             out.println("Operator " + leader(client) + " is the leader");
             var gates = new GateCheck(new KubernetesApi(client, operator.name()), System::nanoTime);
             for (var namespace : namespaces) {
-                gates.missing(namespace).ifPresent(why -> {
+                gates.missing(namespace, List.of()).ifPresent(why -> {
                     throw new IllegalStateException(why);
                 });
                 out.println("New pods of groups in namespace " + namespace + " get the scheduling gate");

@@ -163,7 +163,7 @@ public final class Observer {
         var now = clock.instant();
         var state = new GroupState(now, downAfter, declared, shown(group, recorded.value(), pods),
                 readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights,
-                fit(namespace, made, others),
+                fit(namespace, pods, made, others),
                 new SurroundingsReading(api, readiness).of(group, declared, record, seen.sights.values(), asked,
                         testimony(declared.uid(), record, pods), record.mandate().filter(m -> !m.isWithdrawn())
                                 .map(_ -> sharedVolumes.of(api, pods)).orElse(Map.of()),
@@ -248,11 +248,11 @@ public final class Observer {
     }
 
     /** The workloads; one is invalid as long as nothing may be started for it. */
-    private Map<String, Workload> fit(String namespace, Map<String, WorkloadReading.Found> made,
+    private Map<String, Workload> fit(String namespace, List<Pod> pods, Map<String, WorkloadReading.Found> made,
             Map<Pod, ObservedPod> others) {
         var fit = new HashMap<String, Workload>();
         made.forEach((resource, found) -> fit.put(resource, found.workload() instanceof Workload.Valid valid
-                ? elsewhere(valid, resource, others).or(() -> gates.missing(namespace))
+                ? elsewhere(valid, resource, others).or(() -> gates.missing(namespace, pods))
                         .<Workload>map(why -> new Workload.Invalid(List.of(why))).orElse(valid)
                 : found.workload()));
         return fit;

@@ -396,9 +396,9 @@
 - {rule: who has lost the label is looked at if the record knows it, file: observe/Observer.java, find: ".ifPresent(pods::add));", replace: ".isPresent());"}
 - {rule: nodes of instances are looked at after they left the list, file: observe/Observer.java, find: "record.instances().stream().map(Instance::node).filter(n -> !n.isEmpty()).forEach(nodes::add);", replace: ""}
 - {rule: a node record that cannot be read stops the group, file: observe/Observer.java, find: "return unreadable.isEmpty() ||", replace: "return true ||"}
-- {rule: where new pods are not gated nothing is started, file: observe/Observer.java, find: ".or(() -> gates.missing(namespace))", replace: ""}
+- {rule: where new pods are not gated nothing is started, file: observe/Observer.java, find: ".or(() -> gates.missing(namespace, pods))", replace: ""}
 - {rule: a namespace without the gate is asked again, file: observe/workload/GateCheck.java, find: "if (wrong.isEmpty() || question.equals(NEXT)) {", replace: "if (true) {"}
-- {rule: another gate does not hold a pod for Quorate, file: observe/workload/GateCheck.java, find: ".anyMatch(g -> g.getName().equals(Names.GATE))", replace: ".findAny().isPresent()"}
+- {rule: another gate does not hold a pod for Quorate, file: observe/workload/GateCheck.java, find: "PodReading.gated(api.createDryRun(probe))", replace: "!api.createDryRun(probe).getSpec().getSchedulingGates().isEmpty()"}
 - {rule: a question that was not understood has no answer, file: observe/workload/GateCheck.java, find: "if (!REFUSALS.contains(e.code()) && !failed(e))", replace: "if (false)"}
 - {rule: what other groups were allotted is not free, file: observe/capacity/RoomReading.java, find: "groups.forEach((group, allotted) -> bound.merge(group, allotted, PodRequests::larger));", replace: ""}
 - {rule: the group's own room is not in its way, file: observe/capacity/RoomReading.java, find: ".filter(a -> !a.groupUid().equals(declared.uid()))", replace: ""}
@@ -470,12 +470,14 @@
 - {rule: no other group is counted as evicted, file: observe/capacity/RoomReading.java, find: "!l.group().isEmpty() || l.priority()", replace: "l.priority()"}
 - {rule: room that is not needed any more is given back, file: core/rules/Starting.java, find: "there.filter(a -> replaced(s))", replace: "there"}
 - {rule: the room of a pod that is made anew is kept, file: core/rules/Starting.java, find: "there.filter(a -> replaced(s))", replace: "there.filter(a -> false)"}
-- {rule: a dry run that was refused opens nothing, file: observe/workload/GateCheck.java, find: "return e.getMessage().contains(SHOWN) || failed(e) && (seen || e.getMessage().contains(WEBHOOK))", replace: "return true"}
-- {rule: a replica of the webhook that died keeps no group on its node, file: observe/workload/GateCheck.java, find: "(seen || e.getMessage().contains(WEBHOOK))", replace: "seen"}
+- {rule: a dry run that was refused opens nothing, file: observe/workload/GateCheck.java, find: "return known ||", replace: "return true ||"}
+- {rule: a dry run that reached the quota was not gated, file: observe/workload/GateCheck.java, find: "&& !QUOTA.matcher(e.getMessage()).find()", replace: ""}
+- {rule: a copy of a gated pod does not bring its own gate, file: observe/workload/GateCheck.java, find: ".withSchedulingGates(List.of())", replace: ""}
+- {rule: a replica of the webhook that died keeps no group on its node, file: observe/workload/GateCheck.java, find: "|| failed(e) && e.getMessage().contains(WEBHOOK)", replace: ""}
 - {rule: the webhook adds the gate to a pod that has other gates, file: admission/GatePatch.java, find: "gates.stream().noneMatch(g -> g.name().equals(Names.GATE))", replace: "false"}
 - {rule: the webhook prevents eviction from a lost node, file: admission/GatePatch.java, find: "addTolerations(spec.tolerations(), patch);", replace: ""}
 - {rule: a new CA is published before its certificates are served, file: serving/CertificateRotator.java, find: "published && !isUpToDate(", replace: "!isUpToDate("}
-- {rule: a dry run that shows no gate opens nothing, file: observe/workload/GateCheck.java, find: "return gated", replace: "return true"}
+- {rule: a dry run that shows no gate opens nothing, file: observe/workload/GateCheck.java, find: "return hasGate(namespace, pods)", replace: "return hasGate(namespace, pods) || true"}
 - {rule: a dry run is made again, file: observe/workload/GateCheck.java, find: "nanoTime.getAsLong() - last.at() <", replace: "0 <"}
 # Who goes first where room is short
 - {rule: only a higher priority goes first, file: observe/Rivals.java, find: "r.priority() > declared.priority()", replace: "r.priority() >= declared.priority()"}

@@ -9,12 +9,16 @@ import io.quorate.port.Api;
 import io.quorate.port.ApiException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Whether a new pod with the group label is put behind the gate: asked by a dry run for each namespace, and again some
@@ -40,6 +44,8 @@ public final class GateCheck {
     /** A webhook that knows no dry run, a quota or a policy, a pod of that name, a pod that some admission does not like. */
     private static final Set<Integer> REFUSALS = Set.of(400, 403, 409, 422);
 
+    private static final Pattern QUOTA = Pattern.compile("(exceeded|failed) quota: ");
+
     /** As the strictest of the pod security standards wants it. */
     private static final PodSpec HARMLESS = new PodSpecBuilder().withNewSecurityContext().withRunAsNonRoot(true)
             .withNewSeccompProfile().withType("RuntimeDefault").endSeccompProfile().endSecurityContext()
@@ -64,9 +70,13 @@ public final class GateCheck {
         this.nanoTime = nanoTime;
     }
 
-    /** Why new pods of the namespace may come without the gate; empty only where it was seen on one, now or lately. */
-    public Optional<String> missing(String namespace) {
-        return unlessLately(shown, PROBE, namespace, () -> ask(namespace, shown.containsKey(namespace)));
+    /**
+     * Returns why new pods of the namespace might not get the gate, or empty if the gate was seen recently.
+     *
+     * @param pods the pods of the group that asks
+     */
+    public Optional<String> missing(String namespace, List<Pod> pods) {
+        return unlessLately(shown, PROBE, namespace, () -> ask(namespace, shown.containsKey(namespace), pods));
     }
 
     /** @param told what is known of that question, by namespace */
@@ -99,11 +109,9 @@ public final class GateCheck {
     }
 
     /** @param seen whether the gate was there when it was asked for last */
-    private Optional<String> ask(String namespace, boolean seen) {
+    private Optional<String> ask(String namespace, boolean seen, List<Pod> pods) {
         try {
-            var gated = api.createDryRun(probe(namespace, PROBE)).getSpec().getSchedulingGates().stream()
-                    .anyMatch(g -> g.getName().equals(Names.GATE));
-            return gated
+            return hasGate(namespace, pods)
                     ? Optional.empty()
                     : Optional.of("new pods in namespace " + namespace + " do not get the scheduling gate " + Names.GATE
                             + ": the admission policy or webhook quorate-gate is missing or does not match them;"
@@ -113,12 +121,50 @@ public final class GateCheck {
             if (!REFUSALS.contains(e.code()) && !failed(e)) {
                 throw e;
             }
-            return e.getMessage().contains(SHOWN) || failed(e) && (seen || e.getMessage().contains(WEBHOOK))
+            // Another rule's rejection says nothing about the gate. Quotas come last, though, so the chart's policy would have answered.
+            var known = (seen || pods.stream().anyMatch(PodReading::gated)) && !QUOTA.matcher(e.getMessage()).find();
+            return known || failed(e) && e.getMessage().contains(WEBHOOK)
                     ? Optional.empty()
                     : Optional.of("cannot verify that new pods in namespace " + namespace + " get the scheduling gate "
                             + Names.GATE + ", because the dry run of pod " + PROBE + " was rejected: "
                             + e.getMessage() + "; allow that dry run, or reinstall the chart");
         }
+    }
+
+    /** Rules about images, limits or labels may reject the minimal pod. They admit a copy of one of the group's own. */
+    private boolean hasGate(String namespace, List<Pod> pods) {
+        try {
+            return getsGate(probe(namespace, PROBE));
+        } catch (ApiException e) {
+            if (pods.isEmpty() || !REFUSALS.contains(e.code())) {
+                throw e;
+            }
+            return getsGate(probeLike(pods.getLast()));
+        }
+    }
+
+    private boolean getsGate(Pod probe) {
+        try {
+            return PodReading.gated(api.createDryRun(probe));
+        } catch (ApiException e) {
+            if (e.getMessage().contains(SHOWN)) {
+                return true;
+            }
+            throw e;
+        }
+    }
+
+    /** Leaves out the gate itself, and what a new pod must not have. */
+    private static Pod probeLike(Pod pod) {
+        var annotations = new HashMap<>(Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of()));
+        annotations.keySet().removeAll(List.of(Names.EPOCH, Names.GROUP_UID, Names.RECORD_UID));
+        var probe = new Pod();
+        probe.setMetadata(new ObjectMetaBuilder().withNamespace(pod.getMetadata().getNamespace()).withName(PROBE)
+                .addToLabels(pod.getMetadata().getLabels()).addToLabels(Names.GROUP_LABEL, PROBE)
+                .withAnnotations(annotations).build());
+        probe.setSpec(new PodSpecBuilder(pod.getSpec()).withNodeName(null).withSchedulingGates(List.of())
+                .withEphemeralContainers(List.of()).build());
+        return probe;
     }
 
     /** A webhook, that is: while it hangs, the API server may not answer in time. */

@@ -10,6 +10,7 @@ import io.quorate.port.ApiException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -28,6 +29,7 @@ class GateCheckTest {
     private static final String OURS = "pods \"quorate-gate-check\" is forbidden: ValidatingAdmissionPolicy"
             + " 'quorate-gate-check' with binding 'quorate-gate-check' denied request: quorate-gate-check: the gate"
             + " quorate.io/quorum is put on new pods";
+    private static final String REGISTRY = "images must come from registry.example";
     private static final String QUOTA = "pods \"quorate-gate-check\" is forbidden: exceeded quota: pods";
 
     private final Queue<Supplier<Pod>> answers = new ArrayDeque<>();
@@ -38,16 +40,16 @@ class GateCheckTest {
     void a_namespace_found_gated_is_asked_once() {
         answers.add(pod("[{name: example.com/other}, {name: quorate.io/quorum}]"));
 
-        assertThat(gates.missing("shop")).isEmpty();
-        assertThat(gates.missing("shop")).isEmpty();
+        assertThat(gates.missing("shop", List.of())).isEmpty();
+        assertThat(gates.missing("shop", List.of())).isEmpty();
     }
 
     @Test
     void the_refusal_of_the_charts_own_policy_says_that_the_gate_is_there() {
         answers.add(refusal(422, OURS));
 
-        assertThat(gates.missing("shop")).isEmpty();
-        assertThat(gates.missing("shop")).isEmpty();
+        assertThat(gates.missing("shop", List.of())).isEmpty();
+        assertThat(gates.missing("shop", List.of())).isEmpty();
     }
 
     @Test
@@ -56,22 +58,22 @@ class GateCheckTest {
         answers.add(pod("[]"));
         answers.add(pod("[{name: quorate.io/quorum}]"));
 
-        assertThat(gates.missing("shop")).hasValueSatisfying(why -> assertThat(why)
+        assertThat(gates.missing("shop", List.of())).hasValueSatisfying(why -> assertThat(why)
                 .contains("namespace shop", "quorate-gate is missing"));
-        assertThat(gates.missing("shop")).isPresent();
-        assertThat(gates.missing("shop")).isEmpty();
+        assertThat(gates.missing("shop", List.of())).isPresent();
+        assertThat(gates.missing("shop", List.of())).isEmpty();
     }
 
     @Test
     void a_gate_seen_five_minutes_ago_is_looked_for_again() {
         answers.add(pod("[{name: quorate.io/quorum}]"));
         answers.add(pod("[]"));
-        assertThat(gates.missing("shop")).isEmpty();
+        assertThat(gates.missing("shop", List.of())).isEmpty();
 
         now.addAndGet(Duration.ofMinutes(5).toNanos() - 1);
-        assertThat(gates.missing("shop")).isEmpty();
+        assertThat(gates.missing("shop", List.of())).isEmpty();
         now.incrementAndGet();
-        assertThat(gates.missing("shop")).isPresent();
+        assertThat(gates.missing("shop", List.of())).isPresent();
     }
 
     @ParameterizedTest
@@ -80,10 +82,12 @@ class GateCheckTest {
         answers.add(refusal(code, QUOTA));
         answers.add(refusal(422, OURS));
 
-        assertThat(gates.missing("shop")).hasValueSatisfying(why -> assertThat(why).contains("cannot verify that"
-                + " new pods", QUOTA,
+        assertThat(gates.missing("shop", List.of())).hasValueSatisfying(why -> assertThat(why).contains(
+                "cannot verify that"
+                        + " new pods",
+                QUOTA,
                 "allow that dry run"));
-        assertThat(gates.missing("shop")).isEmpty();
+        assertThat(gates.missing("shop", List.of())).isEmpty();
     }
 
     @ParameterizedTest
@@ -91,7 +95,7 @@ class GateCheckTest {
     void where_the_question_was_not_understood_there_is_no_answer(int code) {
         answers.add(refusal(code, ""));
 
-        assertThatThrownBy(() -> gates.missing("shop")).isInstanceOf(ApiException.class);
+        assertThatThrownBy(() -> gates.missing("shop", List.of())).isInstanceOf(ApiException.class);
     }
 
     /** Or hangs for longer than anybody waits for an answer. */
@@ -100,10 +104,10 @@ class GateCheckTest {
     void a_webhook_that_fails_takes_nothing_back_that_was_seen_before(int code) {
         answers.add(pod("[{name: quorate.io/quorum}]"));
         answers.add(refusal(code, "failed calling webhook"));
-        assertThat(gates.missing("shop")).isEmpty();
+        assertThat(gates.missing("shop", List.of())).isEmpty();
 
         now.addAndGet(Duration.ofMinutes(5).toNanos());
-        assertThat(gates.missing("shop")).isEmpty();
+        assertThat(gates.missing("shop", List.of())).isEmpty();
     }
 
     /** One of its replicas may have died with the node that a group has to leave. */
@@ -111,7 +115,7 @@ class GateCheckTest {
     void while_the_charts_own_webhook_fails_no_pod_gets_past_it() {
         answers.add(refusal(500, "failed calling webhook \"gate.quorate.io\": context deadline exceeded"));
 
-        assertThat(gates.missing("shop")).isEmpty();
+        assertThat(gates.missing("shop", List.of())).isEmpty();
     }
 
     @ParameterizedTest
@@ -139,8 +143,8 @@ class GateCheckTest {
             Awaitility.await("the other waits").until(() -> waits.get().getState() == Thread.State.BLOCKED);
             return pod("[{name: quorate.io/quorum}]").get();
         }), System::nanoTime);
-        var first = Thread.ofPlatform().unstarted(() -> heard.add(together.missing("shop")));
-        waits.set(Thread.ofPlatform().unstarted(() -> heard.add(together.missing("shop"))));
+        var first = Thread.ofPlatform().unstarted(() -> heard.add(together.missing("shop", List.of())));
+        waits.set(Thread.ofPlatform().unstarted(() -> heard.add(together.missing("shop", List.of()))));
 
         first.start();
         Awaitility.await("the first has asked").until(() -> requests.get() == 1);
@@ -150,6 +154,51 @@ class GateCheckTest {
 
         assertThat(heard).containsExactly(Optional.empty(), Optional.empty());
         assertThat(requests).hasValue(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, true"})
+    void a_rejected_probe_is_repeated_with_a_copy_of_the_groups_pod(boolean gateInstalled, boolean missing) {
+        var server = (Api) Proxy.newProxyInstance(Api.class.getClassLoader(), new Class<?>[]{Api.class},
+                (_, _, arguments) -> {
+                    var probe = (Pod) arguments[0];
+                    if (probe.getSpec().getContainers().getFirst().getImage().equals("none")) {
+                        return refusal(422, REGISTRY).get();
+                    }
+                    assertThat(probe.getMetadata().getAnnotations()).containsOnlyKeys("team");
+                    return gateInstalled ? refusal(422, OURS).get() : probe;
+                });
+
+        assertThat(new GateCheck(server, now::get).missing("shop", List.of(ownPod("[{name: quorate.io/quorum}]")))
+                .isPresent())
+                .isEqualTo(missing);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"[], true", "[{name: quorate.io/quorum}], false"})
+    void if_both_probes_are_rejected_a_gated_pod_shows_the_gate(String podGates, boolean missing) {
+        answers.add(refusal(422, REGISTRY));
+        answers.add(refusal(422, REGISTRY));
+
+        assertThat(gates.missing("shop", List.of(ownPod(podGates))).isPresent()).isEqualTo(missing);
+    }
+
+    @ParameterizedTest
+    @CsvSource({REGISTRY + ", false", QUOTA + ", true"})
+    void a_rejection_refutes_an_earlier_answer_only_if_it_comes_from_a_quota(String rejection, boolean missing) {
+        answers.add(refusal(422, OURS));
+        answers.add(refusal(403, rejection));
+        assertThat(gates.missing("shop", List.of())).isEmpty();
+        now.addAndGet(Duration.ofMinutes(5).toNanos());
+
+        assertThat(gates.missing("shop", List.of()).isPresent()).isEqualTo(missing);
+    }
+
+    private static Pod ownPod(String gates) {
+        return Manifests.read("""
+                metadata: {name: db-0, namespace: shop, annotations: {team: a, quorate.io/record-uid: r}}
+                spec: {containers: [{name: db, image: registry.example/db}], schedulingGates: %s}
+                """.formatted(gates), Pod.class);
     }
 
     private static Api asked(Supplier<Pod> answer) {

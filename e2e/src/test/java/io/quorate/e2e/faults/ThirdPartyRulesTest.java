@@ -1,0 +1,43 @@
+package io.quorate.e2e.faults;
+
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.Scene;
+import io.quorate.sampling.Area;
+import io.quorate.sampling.Sampled;
+import org.junit.jupiter.api.Test;
+
+/** Tests groups in a namespace with admission rules and APIs that belong to other tools. */
+@OnCluster
+class ThirdPartyRulesTest {
+
+    private static final String CEILING = """
+            apiVersion: v1
+            kind: LimitRange
+            metadata: {name: ceiling}
+            spec: {limits: [{type: Pod, max: {memory: 4Gi}}]}
+            """;
+
+    @Test
+    @Sampled(affectedBy = Area.OPERATOR)
+    void a_group_starts_and_fails_over_where_pods_must_have_limits(Scene scene) {
+        scene.create(CEILING);
+        awaitRejection(scene, "maximum memory", "run", "other", "--image=none", "--dry-run=server");
+        var operator = scene.active(Scene.STATEFUL_SET.replace("image: none", "image: none, resources: {limits: {memory: 1Mi}}"));
+
+        // The next operator has no earlier answer, and no pod is gated.
+        operator.close();
+        scene.operator();
+        scene.awaitRenewals(2);
+        scene.node(1).crash();
+        scene.awaitReason("Stalled", "FenceNeeded");
+        scene.declareOff(1);
+
+        scene.awaitActive(2);
+    }
+
+    private static void awaitRejection(Scene scene, String message, String... command) {
+        scene.until("the API server answers: " + message, s -> String.valueOf(catchThrowable(() -> s.kubectl(command))).contains(message));
+    }
+}
