@@ -88,7 +88,7 @@ public final class Actor {
                 if (s.pod().forced()) {
                     detach(seen, s.pod(), s.reason());
                 }
-                yield patch(seen, s.pod(), PodPatch::letGo);
+                yield removeFinalizer(seen, s.pod());
             }
             case Step.FailPod s ->
                 patch(seen, s.pod(), api::patchPodStatus, pod -> PodPatch.failed(pod, now(), s.reason()));
@@ -132,6 +132,21 @@ public final class Actor {
     }
 
     private String now() { return clock.instant().truncatedTo(ChronoUnit.SECONDS).toString(); }
+
+    /**
+     * An admission rule that is newer than the pod may reject every update of it, or mutate an immutable field. Such rules do not match
+     * the status subresource, through which finalizers can be changed too.
+     */
+    private boolean removeFinalizer(Observation seen, ObservedPod pod) {
+        try {
+            return patch(seen, pod, PodPatch::letGo);
+        } catch (ApiException e) {
+            if (!e.refused()) {
+                throw e;
+            }
+            return patch(seen, pod, api::patchPodStatus, PodPatch::letGo);
+        }
+    }
 
     private boolean patch(Observation seen, ObservedPod sight, Function<Pod, String> patch) {
         return patch(seen, sight, api::patchPod, patch);

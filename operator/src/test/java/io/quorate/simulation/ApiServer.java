@@ -387,9 +387,13 @@ final class ApiServer implements Api, FencingApi {
         }
     }
 
-    /** Of all that a status could be told an operator says only this. */
+    /** The operator either marks the pod as failed, or removes its finalizer. */
     @Override
     public void patchPodStatus(String namespace, String name, String patch) {
+        if (!patch.contains("/status/")) {
+            patchPod(namespace, name, patch);
+            return;
+        }
         var before = pod(namespace, name).orElseThrow(() -> notFound(name));
         store(Shapes.givenUp(JsonPatch.apply(before, JsonPatch.without(patch, "op", "add")), now()));
     }

@@ -19,6 +19,22 @@ class ThirdPartyRulesTest {
             spec: {limits: [{type: Pod, max: {memory: 4Gi}}]}
             """;
 
+    private static final String NEWER_POLICY = """
+            apiVersion: admissionregistration.k8s.io/v1
+            kind: ValidatingAdmissionPolicy
+            metadata: {name: $0}
+            spec:
+              matchConstraints:
+                namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: $0}}
+                resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [pods]}]
+              validations: [{expression: "object.metadata.uid != '%s'", message: this pod is no longer allowed}]
+            ---
+            apiVersion: admissionregistration.k8s.io/v1
+            kind: ValidatingAdmissionPolicyBinding
+            metadata: {name: $0}
+            spec: {policyName: $0, validationActions: [Deny]}
+            """;
+
     @Test
     @Sampled(affectedBy = Area.OPERATOR)
     void a_group_starts_and_fails_over_where_pods_must_have_limits(Scene scene) {
@@ -35,6 +51,21 @@ class ThirdPartyRulesTest {
         scene.declareOff(1);
 
         scene.awaitActive(2);
+    }
+
+    @Test
+    @Sampled(affectedBy = Area.OPERATOR)
+    void a_group_fails_over_although_a_newer_policy_rejects_updates_of_its_old_pod(Scene scene) {
+        scene.active(Scene.STATEFUL_SET);
+        scene.create(NEWER_POLICY.formatted(scene.pod().getMetadata().getUid()));
+        awaitRejection(scene, "no longer allowed", "annotate", "pod", "db-0", "a=b", "--dry-run=server");
+
+        scene.node(1).crash();
+        scene.awaitReason("Stalled", "FenceNeeded");
+        scene.declareOff(1);
+
+        scene.awaitActive(2);
+        scene.kubectl("delete", "validatingadmissionpolicybinding,validatingadmissionpolicy", "$0");
     }
 
     private static void awaitRejection(Scene scene, String message, String... command) {
