@@ -431,7 +431,7 @@ class ObserverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"o.labels[\"rack\"]", "o.labels['rack']", "o.labels.rack"})
+    @ValueSource(strings = {"o.labels[\\\"rack\\\"]", "o.labels['rack']", "o.labels.rack"})
     void a_quorum_expression_that_reads_a_missing_label_names_the_node(String label) {
         rule("online.exists(o, " + label + " == 'a')");
 
