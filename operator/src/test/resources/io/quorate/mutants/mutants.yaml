@@ -234,6 +234,7 @@
 - {rule: an answer that another has overtaken says nothing, file: observe/heartbeat/Heartbeats.java, find: "askedAt <= before.takenAt() && version < before.version()", replace: "false"}
 - {rule: after blindness nothing is known of any node, file: observe/heartbeat/Heartbeats.java, find: "if (now - contact > GAP.toNanos())", replace: "if (false)"}
 - {rule: after blindness nodes take their time to say that they are ready, file: observe/heartbeat/Heartbeats.java, find: "Math.max(allBackSince(), notReadySince", replace: "Math.max(sightedSince, notReadySince"}
+- {rule: a kubelet has time to correct an unknown status, file: observe/heartbeat/Heartbeats.java, find: "- delay.multipliedBy(2).toNanos()", replace: ""}
 - {rule: a scheduler that was cut off refuses what it does not know, file: observe/workload/PodTimes.java, find: "p.node().isPresent() ? first.at() : Math.max(first.at(), heartbeats.allBackSince())", replace: "first.at()"}
 - {rule: after blindness nodes take their time to come back, file: observe/heartbeat/Heartbeats.java, find: "silence.minus(delay).minus(slack)", replace: "silence.minus(slack)"}
 - {rule: an instance that is not ready any more is left for as long as the group says, file: core/rules/Unready.java, find: "d -> !d.isAfter(s.state().now())", replace: "d -> true"}

@@ -345,6 +345,17 @@ public final class Heartbeats {
         return Duration.ofNanos(Math.max(0, askedAt - since));
     }
 
+    /**
+     * Like {@link #notReadyFor}, for a node whose Ready condition is Unknown. After an outage of the API server, the control plane sets
+     * that for healthy nodes. A kubelet corrects it only once its watch has reconnected, which takes longer than renewing its Lease.
+     */
+    public synchronized Duration unknownFor(String node, long askedAt) {
+        var notReady = notReadyFor(node, false, askedAt);
+        var sinceWatchesAreBack = Duration
+                .ofNanos(Math.max(0, askedAt - allBackSince() - delay.multipliedBy(2).toNanos()));
+        return notReady.compareTo(sinceWatchesAreBack) < 0 ? notReady : sinceWatchesAreBack;
+    }
+
     /** The last renewal of the node's Lease; empty if there is none. */
     public synchronized String renewal(String node) {
         var beat = beats.get(node);

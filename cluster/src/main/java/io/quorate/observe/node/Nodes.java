@@ -38,15 +38,21 @@ public final class Nodes {
         var node = found.get();
         var ready = ready(node);
         return new ObservedNode(name, true, machine(node), heartbeats.of(name), ready,
-                heartbeats.notReadyFor(name, ready, askedAt),
+                hasReadyStatus(node, "Unknown")
+                        ? heartbeats.unknownFor(name, askedAt)
+                        : heartbeats.notReadyFor(name, ready, askedAt),
                 Boolean.TRUE.equals(node.getSpec().getUnschedulable()), remediation,
                 outOfService(name, node, heartbeats, record), room, sights, fencer, record);
     }
 
     /** Whether the node says of itself that it is Ready. */
     public static boolean ready(Node node) {
+        return hasReadyStatus(node, "True");
+    }
+
+    private static boolean hasReadyStatus(Node node, String status) {
         return node.getStatus() != null && node.getStatus().getConditions().stream()
-                .anyMatch(c -> c.getType().equals("Ready") && "True".equals(c.getStatus()));
+                .anyMatch(c -> c.getType().equals("Ready") && status.equals(c.getStatus()));
     }
 
     /** Which machine it is, and in which boot. */

@@ -495,6 +495,17 @@ class HeartbeatsTest {
         assertThat(notReadyFor(false)).hasSeconds(4);
     }
 
+    @Test
+    void after_a_gap_in_contact_a_kubelet_has_three_times_as_long_to_correct_an_unknown_status() {
+        away(60);
+        assertThat(heartbeats.unknownFor("w1", heartbeats.asking())).isZero();
+
+        inContact(180);
+        assertThat(heartbeats.unknownFor("w1", heartbeats.asking())).isZero();
+        inContact(4);
+        assertThat(heartbeats.unknownFor("w1", heartbeats.asking())).hasSeconds(4);
+    }
+
     // ---- out-of-service
 
     @Test

@@ -29,7 +29,8 @@ public final class RealNode implements AutoCloseable {
     /** The one image there is: our own program, as pause and as a workload. */
     public static final String IMAGE = "quorate.test/node:1";
 
-    private static final Duration READY = Duration.ofSeconds(60);
+    /** After an outage of the API server, a kubelet can back off for a minute before it watches again. */
+    private static final Duration READY = Duration.ofMinutes(3);
     private static final String SOCKET = NodeFiles.SOCKET;
     // Nobody's: what is sent there is lost on the way, and its sender is told nothing.
     private static final String NOBODY = "02:51:52:54:00:ff";
