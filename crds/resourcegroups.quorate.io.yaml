@@ -16,6 +16,10 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
+    - jsonPath: .status.nextNode
+      name: Next
+      priority: 1
+      type: string
     - jsonPath: .status.activeNode
       name: Active
       type: string
@@ -769,6 +773,23 @@ spec:
                 maximum: 999999999999999
                 minimum: 0
                 type: integer
+              heldPods:
+                description: Up to 16 pods with the group's label that stay at the
+                  scheduling gate until you change something. Unset if there are none.
+                items:
+                  properties:
+                    message:
+                      description: Why the group does not start the pod, and what
+                        you can do.
+                      type: string
+                    pod:
+                      description: The name of the pod.
+                      type: string
+                    podUID:
+                      description: The UID of the pod.
+                      type: string
+                  type: object
+                type: array
               history:
                 description: The most recent decisions, newest first.
                 items:
@@ -882,6 +903,11 @@ spec:
                       type: string
                   type: object
                 type: array
+              nextNode:
+                description: The node that would take over if the active node failed
+                  now. During a failover, the node on which the group is about to
+                  start. Unset if there is none.
+                type: string
               observedGeneration:
                 description: The generation of the spec on which this status is based.
                 maximum: 999999999999999

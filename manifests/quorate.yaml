@@ -792,6 +792,10 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
+    - jsonPath: .status.nextNode
+      name: Next
+      priority: 1
+      type: string
     - jsonPath: .status.activeNode
       name: Active
       type: string
@@ -1545,6 +1549,23 @@ spec:
                 maximum: 999999999999999
                 minimum: 0
                 type: integer
+              heldPods:
+                description: Up to 16 pods with the group's label that stay at the
+                  scheduling gate until you change something. Unset if there are none.
+                items:
+                  properties:
+                    message:
+                      description: Why the group does not start the pod, and what
+                        you can do.
+                      type: string
+                    pod:
+                      description: The name of the pod.
+                      type: string
+                    podUID:
+                      description: The UID of the pod.
+                      type: string
+                  type: object
+                type: array
               history:
                 description: The most recent decisions, newest first.
                 items:
@@ -1658,6 +1679,11 @@ spec:
                       type: string
                   type: object
                 type: array
+              nextNode:
+                description: The node that would take over if the active node failed
+                  now. During a failover, the node on which the group is about to
+                  start. Unset if there is none.
+                type: string
               observedGeneration:
                 description: The generation of the spec on which this status is based.
                 maximum: 999999999999999
@@ -2715,14 +2741,33 @@ spec:
       resources: [pods]
   matchConditions:
   - name: not-bound
-    expression: object.spec.?nodeName.orValue('') == ''
+    expression: object.spec.?nodeName.orValue('') == '' || 'quorate.io/epoch' in object.metadata.?annotations.orValue({})
   variables:
   - name: replaced # the indexes of the tolerations that Quorate's tolerations replace
     expression: |-
       object.spec.?tolerations.orValue([]).transformList(i, t,
         t.?effect.orValue('') == 'NoExecute' &&
         t.?key.orValue('') in ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'], i)
+  - name: pinnedTerms # opening the gate sets the epoch and appends the pin to each term
+    expression: |-
+      object.spec.?affinity.?nodeAffinity.?requiredDuringSchedulingIgnoredDuringExecution.?nodeSelectorTerms.orValue([])
+        .transformList(i, t, 'quorate.io/epoch' in object.metadata.?annotations.orValue({})
+          && t.?matchFields.orValue([]).size() > 0 && t.matchFields[t.matchFields.size() - 1].operator == 'In',
+          {'index': int(i), 'pin': int(t.matchFields.size()) - 1,
+           'others': int(t.matchFields.size()) - 1 + int(t.?matchExpressions.orValue([]).size())})
   mutations:
+  # A pod that is restored from a backup is a copy of one that ran. It loses what Quorate and the scheduler had set on the original.
+  - patchType: JSONPatch
+    jsonPatch:
+      expression: |-
+        ((variables.pinnedTerms.exists(t, t.others == 0) ? [''] : variables.pinnedTerms.map(t,
+            '/nodeSelectorTerms/' + string(t.index) + '/matchFields/' + string(t.pin)))
+          .map(p, '/spec/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution' + p)
+        + (has(object.spec.nodeName) ? ['/spec/nodeName'] : [])
+        + object.metadata.?finalizers.orValue([]).transformList(i, f, f == 'quorate.io/stop-proof', '/metadata/finalizers/' + string(i))
+        + ['epoch', 'group-uid', 'record-uid'].filter(a, ('quorate.io/' + a) in object.metadata.?annotations.orValue({}))
+          .map(a, '/metadata/annotations/quorate.io~1' + a)
+        ).map(p, JSONPatch{op: 'remove', path: p})
   - patchType: ApplyConfiguration # merges by name: the pod template's own gates are kept
     applyConfiguration:
       expression: |-
@@ -2771,7 +2816,7 @@ spec:
       resources: [pods]
   matchConditions:
   - name: not-bound
-    expression: object.spec.?nodeName.orValue('') == ''
+    expression: object.spec.?nodeName.orValue('') == '' || 'quorate.io/epoch' in object.metadata.?annotations.orValue({})
   - name: agents-are-there # an agent has connected; in a cluster that runs no agents, pods must not wait for one
     expression: params.metadata.?annotations[?'quorate.io/agents'].orValue('') == 'heard'
   - name: processes-of-the-node # freezing the cgroup might not stop the processes in a sandbox or virtual machine
@@ -3184,6 +3229,14 @@ spec:
   matchConditions:
   - name: the-operator
     expression: request.userInfo.username == 'system:serviceaccount:quorate-system:quorate'
+  variables:
+  - name: opensGate
+    expression: >-
+      request.operation == 'UPDATE'
+      && oldObject.spec.?schedulingGates.orValue([]).exists(g, g.name == 'quorate.io/quorum')
+      && !object.spec.?schedulingGates.orValue([]).exists(g, g.name == 'quorate.io/quorum')
+  - name: terms
+    expression: object.spec.?affinity.?nodeAffinity.?requiredDuringSchedulingIgnoredDuringExecution.?nodeSelectorTerms.orValue([])
   validations:
   - expression: request.operation != 'CREATE' || request.?dryRun.orValue(false)
     reason: Forbidden
@@ -3195,6 +3248,17 @@ spec:
       == oldObject.spec.?initContainers.orValue([]).map(c, c.?image.orValue('')))
     reason: Forbidden
     message: "spec.containers: the Quorate operator may not change images"
+  # Validation runs after all mutations, so these two catch a third-party rule that alters the update that opens the gate.
+  - expression: >-
+      !variables.opensGate || (variables.terms.size() > 0
+      && variables.terms.all(t, t.?matchFields.orValue([]).exists(f, f.key == 'metadata.name' && f.operator == 'In')))
+    reason: Forbidden
+    message: "spec.affinity.nodeAffinity: the pod would lose its scheduling gate without being pinned to a node, because a mutating policy or webhook rewrites nodeAffinity when a pod is updated; limit it to CREATE"
+  - expression: >-
+      !variables.opensGate || ('quorate.io/stop-proof' in object.metadata.?finalizers.orValue([])
+      && ['quorate.io/epoch', 'quorate.io/group-uid'].all(a, a in object.metadata.?annotations.orValue({})))
+    reason: Forbidden
+    message: "metadata: the pod would lose its scheduling gate without Quorate's finalizer and annotations, because a mutating policy or webhook removes them when a pod is updated; make it keep those of quorate.io"
 
 ---
 # Source: quorate/templates/admission-operator.yaml

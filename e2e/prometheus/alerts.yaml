@@ -201,3 +201,31 @@ tests:
   - {expr: *firing, eval_time: 6m, exp_samples: *blind}
   - {expr: *firing, eval_time: 11m, exp_samples: *blind}
   - {expr: *firing, eval_time: 30m}
+
+- name: a group cannot be reconciled, and its status does not show it
+  interval: 1m
+  input_series:
+  - *leads
+  - {series: 'quorate_group_reconcile_failing{namespace="shop",group="db"}', values: 1x60}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 0m}
+  - {expr: *firing, eval_time: 1m, exp_samples: [{labels: '{alertname="QuorateGroupNotReconciled"}', value: 1}]}
+
+- name: the pod of a CronJob stays at the gate
+  interval: 1m
+  input_series:
+  - *leads
+  - {series: 'quorate_group_held_pods{namespace="shop",group="db"}', values: 1x60}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 14m}
+  - {expr: *firing, eval_time: 15m, exp_samples: [{labels: '{alertname="QuoratePodHeld"}', value: 1}]}
+
+- name: a group fails over for the first time
+  interval: 1m
+  input_series:
+  - *leads
+  - {series: 'quorate_group_failovers_total{namespace="shop",group="db"}', values: _x10 1x1400}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 9m}
+  - {expr: *firing, eval_time: 12m, exp_samples: [{labels: '{alertname="QuorateGroupFailedOver"}', value: 1}]}
+  - {expr: *firing, eval_time: 13h}

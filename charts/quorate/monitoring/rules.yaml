@@ -16,6 +16,45 @@ groups:
         kubectl describe rg -n {{ $labels.namespace }} {{ $labels.group }}
       runbook_url: docs/runbook.md#stalled-is-true
 
+  # Also covers a group whose status cannot be written, and so does not show the failure.
+  - alert: QuorateGroupNotReconciled
+    expr: >-
+      max by (namespace, group) (quorate_group_reconcile_failing)
+      unless on (namespace, group) quorate_group_problem{condition="Stalled"}
+    for: 1m
+    keep_firing_for: 5m
+    labels: {severity: critical}
+    annotations:
+      summary: Quorate cannot reconcile group {{ $labels.namespace }}/{{ $labels.group }}
+      description: "The group's status may be out of date, and it may not fail over. The leader's log has the error."
+      runbook_url: docs/runbook.md#a-group-is-not-reconciled
+
+  - alert: QuoratePodHeld
+    expr: max by (namespace, group) (quorate_group_held_pods)
+    for: 15m
+    keep_firing_for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: A pod with the label of group {{ $labels.namespace }}/{{ $labels.group }} never starts
+      description: >-
+        status.heldPods names the pod and the remedy:
+        kubectl describe rg -n {{ $labels.namespace }} {{ $labels.group }}
+      runbook_url: docs/runbook.md#a-pod-stays-at-the-scheduling-gate
+
+  - alert: QuorateGroupFailedOver
+    expr: >-
+      sum by (namespace, group) (increase(quorate_group_failovers_total[12h])) > 0
+      or sum by (namespace, group) (max_over_time(quorate_group_failovers_total[12h])
+      unless max_over_time(quorate_group_failovers_total[12h] offset 12h)) > 0
+    for: 1m
+    labels: {severity: info}
+    annotations:
+      summary: Group {{ $labels.namespace }}/{{ $labels.group }} has failed over within the last 12 hours
+      description: >-
+        status.history shows from which node, and why:
+        kubectl describe rg -n {{ $labels.namespace }} {{ $labels.group }}
+      runbook_url: docs/runbook.md#a-group-has-failed-over
+
   # A group that is stopped on request is Ready even without quorum, and does not alert.
   - alert: QuorateGroupWithoutQuorum
     expr: >-

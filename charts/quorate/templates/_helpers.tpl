@@ -147,10 +147,11 @@ imagePullSecrets: {{- toYaml . | nindent 0 }}
 - {name: control-groups, mountPath: /host/cgroup}
 {{- end }}
 
-{{/* Match condition: a gated pod must not name a node; quorate-gate-required rejects a pod that does. */}}
+{{/* Match condition: a gated pod must not name a node; quorate-gate-required rejects a pod that does. A pod with an epoch
+is the copy of one that ran, and quorate-gate removes its node name. */}}
 {{- define "quorate.notBound" -}}
 - name: not-bound
-  expression: object.spec.?nodeName.orValue('') == ''
+  expression: object.spec.?nodeName.orValue('') == '' || 'quorate.io/epoch' in object.metadata.?annotations.orValue({})
 {{- end }}
 
 {{/* The namespaces in which the policies for records apply. Node records are in the operator's namespace. */}}

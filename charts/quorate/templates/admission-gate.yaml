@@ -25,7 +25,26 @@ spec:
       object.spec.?tolerations.orValue([]).transformList(i, t,
         t.?effect.orValue('') == 'NoExecute' &&
         t.?key.orValue('') in ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'], i)
+  - name: pinnedTerms # opening the gate sets the epoch and appends the pin to each term
+    expression: |-
+      object.spec.?affinity.?nodeAffinity.?requiredDuringSchedulingIgnoredDuringExecution.?nodeSelectorTerms.orValue([])
+        .transformList(i, t, 'quorate.io/epoch' in object.metadata.?annotations.orValue({})
+          && t.?matchFields.orValue([]).size() > 0 && t.matchFields[t.matchFields.size() - 1].operator == 'In',
+          {'index': int(i), 'pin': int(t.matchFields.size()) - 1,
+           'others': int(t.matchFields.size()) - 1 + int(t.?matchExpressions.orValue([]).size())})
   mutations:
+  # A pod that is restored from a backup is a copy of one that ran. It loses what Quorate and the scheduler had set on the original.
+  - patchType: JSONPatch
+    jsonPatch:
+      expression: |-
+        ((variables.pinnedTerms.exists(t, t.others == 0) ? [''] : variables.pinnedTerms.map(t,
+            '/nodeSelectorTerms/' + string(t.index) + '/matchFields/' + string(t.pin)))
+          .map(p, '/spec/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution' + p)
+        + (has(object.spec.nodeName) ? ['/spec/nodeName'] : [])
+        + object.metadata.?finalizers.orValue([]).transformList(i, f, f == 'quorate.io/stop-proof', '/metadata/finalizers/' + string(i))
+        + ['epoch', 'group-uid', 'record-uid'].filter(a, ('quorate.io/' + a) in object.metadata.?annotations.orValue({}))
+          .map(a, '/metadata/annotations/quorate.io~1' + a)
+        ).map(p, JSONPatch{op: 'remove', path: p})
   - patchType: ApplyConfiguration # merges by name: the pod template's own gates are kept
     applyConfiguration:
       expression: |-

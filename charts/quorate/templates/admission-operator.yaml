@@ -16,6 +16,14 @@ spec:
       resources: [pods]
   matchConditions:
   {{- include "quorate.isOperator" . | nindent 2 }}
+  variables:
+  - name: opensGate
+    expression: >-
+      request.operation == 'UPDATE'
+      && oldObject.spec.?schedulingGates.orValue([]).exists(g, g.name == 'quorate.io/quorum')
+      && !object.spec.?schedulingGates.orValue([]).exists(g, g.name == 'quorate.io/quorum')
+  - name: terms
+    expression: object.spec.?affinity.?nodeAffinity.?requiredDuringSchedulingIgnoredDuringExecution.?nodeSelectorTerms.orValue([])
   validations:
   - expression: request.operation != 'CREATE' || request.?dryRun.orValue(false)
     reason: Forbidden
@@ -27,6 +35,17 @@ spec:
       == oldObject.spec.?initContainers.orValue([]).map(c, c.?image.orValue('')))
     reason: Forbidden
     message: "spec.containers: the Quorate operator may not change images"
+  # Validation runs after all mutations, so these two catch a third-party rule that alters the update that opens the gate.
+  - expression: >-
+      !variables.opensGate || (variables.terms.size() > 0
+      && variables.terms.all(t, t.?matchFields.orValue([]).exists(f, f.key == 'metadata.name' && f.operator == 'In')))
+    reason: Forbidden
+    message: "spec.affinity.nodeAffinity: the pod would lose its scheduling gate without being pinned to a node, because a mutating policy or webhook rewrites nodeAffinity when a pod is updated; limit it to CREATE"
+  - expression: >-
+      !variables.opensGate || ('quorate.io/stop-proof' in object.metadata.?finalizers.orValue([])
+      && ['quorate.io/epoch', 'quorate.io/group-uid'].all(a, a in object.metadata.?annotations.orValue({})))
+    reason: Forbidden
+    message: "metadata: the pod would lose its scheduling gate without Quorate's finalizer and annotations, because a mutating policy or webhook removes them when a pod is updated; make it keep those of quorate.io"
 ---
 {{ include "quorate.denyBinding" (dict "root" . "name" "quorate-operator-pods") }}
 ---

@@ -37,6 +37,7 @@ final class MetricsPage {
         var operator = operators.operator();
         statuses.update(operator.map(QuorateOperator::groups).orElse(List.of()),
                 operator.map(QuorateOperator::fencingMethods).orElse(List.of()));
+        statuses.updateFailing(operator.map(QuorateOperator::failingGroups).orElse(List.of()));
         return registry.scrape();
     }
 }

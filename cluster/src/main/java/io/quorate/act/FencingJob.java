@@ -1,5 +1,6 @@
 package io.quorate.act;
 
+import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.Node;
@@ -8,6 +9,7 @@ import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
 import io.fabric8.kubernetes.api.model.NodeSelectorTermBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplate;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -21,6 +23,7 @@ import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.MachineSpec;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.NodeFence;
+import io.quorate.api.v1alpha1.NodeFenceStatus;
 import io.quorate.core.fence.FenceState.Answer;
 import io.quorate.core.fence.FenceState.Attempt;
 import io.quorate.core.step.Refusal;
@@ -46,6 +49,7 @@ final class FencingJob {
             .addNewOnPodCondition("True", "DisruptionTarget").endRule().build();
 
     private static final int MAX_LABEL_LENGTH = 63;
+    private static final String NOT_STARTED = "; its pod has not started: ";
 
     private final FencingApi api;
     private final String namespace;
@@ -77,18 +81,44 @@ final class FencingJob {
         var failed = conditions.stream().filter(c -> c.getType().equals("Failed") && c.getStatus().equals("True"))
                 .findFirst();
         if (failed.isPresent()) {
-            return new Answer(Answer.Kind.FAILED, what + ": " + failed.get().getMessage());
+            return new Answer(Answer.Kind.FAILED, what + ": " + failed.get().getMessage() + lastObstacle(fence, what));
         }
         if (status.filter(FencingJob::begun).isPresent()) {
-            return new Answer(Answer.Kind.RUNNING, what);
+            // The Job counts a pod that it deletes at its deadline as failed, even if the pod never started.
+            var expired = conditions.stream().anyMatch(c -> "DeadlineExceeded".equals(c.getReason()));
+            return new Answer(Answer.Kind.RUNNING, what + (expired ? lastObstacle(fence, what) : ""));
         }
         // The Job's counters lag behind its pods, and omit a pod that runs without being ready.
         var pods = pods(job.get());
         if (misplaced(job.get(), pods)) {
             return new Answer(Answer.Kind.NONE, "");
         }
-        return new Answer(pods.stream().anyMatch(FencingJob::hasStarted) ? Answer.Kind.RUNNING : Answer.Kind.WAITING,
-                what);
+        if (pods.stream().anyMatch(FencingJob::hasStarted)) {
+            return new Answer(Answer.Kind.RUNNING, what);
+        }
+        return new Answer(Answer.Kind.WAITING,
+                what + pods.stream().flatMap(FencingJob::obstacles).findFirst().map(why -> NOT_STARTED + why)
+                        .orElseGet(() -> lastObstacle(fence, what)));
+    }
+
+    /** Returns why the pod has not started, in the words of the scheduler or the kubelet. */
+    private static Stream<String> obstacles(Pod pod) {
+        var status = pod.getStatus();
+        var kubelet = Stream.concat(status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+                .flatMap(c -> Optional.ofNullable(c.getState()).map(ContainerState::getWaiting).stream())
+                .filter(waiting -> waiting.getMessage() != null)
+                .map(waiting -> waiting.getReason() + ": " + waiting.getMessage());
+        var scheduler = status.getConditions().stream().filter(c -> "Unschedulable".equals(c.getReason()))
+                .map(PodCondition::getMessage);
+        return Stream.concat(scheduler.filter(Objects::nonNull), kubelet);
+    }
+
+    /** The Job deletes its pod at its deadline. Only the fence's own status still has the reason why that pod never started. */
+    private static String lastObstacle(NodeFence fence, String job) {
+        return Optional.ofNullable(fence.getStatus()).map(NodeFenceStatus::conditions).orElse(List.of()).stream()
+                .map(c -> String.valueOf(c.getMessage())).filter(message -> message.contains(job + NOT_STARTED))
+                .map(message -> message.substring(message.indexOf(job + NOT_STARTED) + job.length())).findFirst()
+                .orElse("");
     }
 
     /** The pods of an earlier Job of the same name may remain on their lost node, and are left out. */

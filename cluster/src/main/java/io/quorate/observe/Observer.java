@@ -3,24 +3,24 @@ package io.quorate.observe;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.FencingMethod;
-import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.OwnerStatus;
+import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
-import io.quorate.core.record.Evidence;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.NodeRecord;
-import io.quorate.core.record.Workload;
 import io.quorate.core.spec.Declaration;
-import io.quorate.core.spec.Resource;
 import io.quorate.core.state.AgentObservations;
 import io.quorate.core.state.Agents;
 import io.quorate.core.state.GroupState;
+import io.quorate.core.state.NextPods;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.ObservedPod;
 import io.quorate.core.state.Recorded;
+import io.quorate.observe.capacity.AdmissionDryRuns;
+import io.quorate.observe.capacity.NextPodReading;
 import io.quorate.observe.capacity.NodeLoads;
 import io.quorate.observe.capacity.RoomReading;
 import io.quorate.observe.heartbeat.Heartbeats;
@@ -34,22 +34,17 @@ import io.quorate.observe.workload.GateCheck;
 import io.quorate.observe.workload.PodReading;
 import io.quorate.observe.workload.PodTimes;
 import io.quorate.observe.workload.SharedVolumes;
-import io.quorate.observe.workload.WorkloadReading;
 import io.quorate.port.Api;
 import io.quorate.port.ApiReader;
 import io.quorate.port.cache.CachingApi;
 import io.quorate.port.objects.AgentCsiDriver;
-import io.quorate.port.objects.Attachments;
 import io.quorate.record.GroupRecords;
 import io.quorate.record.NodeRecords;
 import io.quorate.record.UnreadableRecord;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +73,8 @@ public final class Observer {
     private final Predicate<ResourceGroup> relocated;
     private final QuorumTable quorums = new QuorumTable();
     private final PodTimes podTimes;
-    private final Set<String> kubelets;
+    private final GroupPodReader podReader;
+    private final AdmissionDryRuns dryRuns;
     private final Duration downAfter;
     private final Function<String, Optional<String>> remediations;
     private final Agents agents;
@@ -103,13 +99,14 @@ public final class Observer {
         this.gates = new GateCheck(live, heartbeats::asking);
         this.loads = new NodeLoads(live, heartbeats::asking);
         this.relocated = relocated;
-        this.kubelets = kubelets;
+        podReader = new GroupPodReader(clock, heartbeats::asking, kubelets, gates);
+        dryRuns = new AdmissionDryRuns(live, heartbeats::asking);
         this.downAfter = downAfter;
         this.remediations = remediations;
     }
 
     /** What is known about a group now; empty if the group is gone, or cannot be read. */
-    public Optional<Observation> observe(CachingApi api, String namespace, String name) {
+    public Optional<Observation> observe(CachingApi api, String namespace, String name, OptionalReads optional) {
         var found = api.group(namespace, name).filter(g -> g.getSpec() != null);
         if (found.isEmpty()) {
             podTimes.withTimes(namespace + "/" + name, List.of(), clock.instant(), heartbeats.asking(),
@@ -119,67 +116,59 @@ public final class Observer {
         var group = found.get();
         var recorded = groupRecords.using(api).read(group);
         var record = recorded.value() instanceof Recorded.Present present ? present.record() : GroupRecord.EMPTY;
-        var pods = pods(api, group, record);
         var declared = Declarations.of(group);
-        var workloads = new WorkloadReading(api);
-        var made = made(api, declared, record, pods);
-        var began = clock.instant();
-        var asking = heartbeats.asking();
-        var aside = made.values().stream().flatMap(m -> m.aside().entrySet().stream())
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        var read = new ArrayList<>(pods.stream().map(p -> {
-            var why = Optional.ofNullable(aside.get(p.getMetadata().getUid()));
-            var one = PodReading.of(p, PodReading.resource(p), declared.uid(), recorded.uid(), kubelets,
-                    why.isEmpty() && stale(workloads, p, declared, made), began);
-            return why.map(one::setAside).orElseGet(() -> withBlockingAttachment(api, p, one, record));
-        }).toList());
-        var others = new LinkedHashMap<Pod, ObservedPod>();
-        others(workloads, declared, pods, made).forEach((pod, resource) -> others.put(pod,
-                PodReading.of(pod, resource, declared.uid(), recorded.uid(), kubelets, false, began)));
-        others.values().removeIf(ObservedPod::over);
-        others.forEach((pod, seen) -> {
-            if (PodReading.group(pod).isEmpty()) {
-                read.add(seen);
-            }
-        });
+        var own = podReader.read(api, declared, record, recorded.uid(), optional);
+        var pods = own.pods();
+        // A webhook may take its time to say no: it is asked only while nothing is to be done.
+        var idle = own.areReady();
+        var failingWebhook = idle ? gates.refusing(namespace) : Optional.<String>empty();
+        var forecast = optional.orElse(
+                () -> new NextPodReading(api, dryRuns, namespace, idle && failingWebhook.isEmpty()).read(own.makers(),
+                        own.wanted()),
+                () -> new NextPodReading.Forecast(List.of(), NextPods.UNKNOWN, Optional.empty()));
+
         var seen = new Seen();
-        var doubtful = record.unsettled().stream().map(Instance::podUid).collect(Collectors.toSet());
-        var fences = Fences.confirmed(api.nodeFences(), f -> Fences.proves(f, doubtful), api::nodeFence);
+        var fences = fences(api, record, optional);
         var methods = api.fencingMethods();
-        var seeker = new RoomReading(api, loads, api.liveReadsSince()).of(declared,
-                pods.stream().filter(p -> !aside.containsKey(p.getMetadata().getUid())).toList());
-        var own = Stream.concat(pods.stream().map(p -> p.getMetadata().getUid()),
+        var rooms = new RoomReading(api, loads, api.liveReadsSince());
+        var seeker = optional.orElse(() -> rooms.of(declared, forecast.pods()), () -> rooms.of(declared, List.of()));
+        var uids = Stream.concat(pods.stream().map(p -> p.getMetadata().getUid()),
                 record.instances().stream().map(Instance::podUid)).collect(Collectors.toSet());
-        for (var node : relevant(group, declared, record, read)) {
-            seen.sights.put(node, node(api, node, Fences.of(node, fences, own), methods, seen, seeker));
+        for (var node : relevant(group, declared, record, own.observed())) {
+            seen.sights.put(node, node(api, node, Fences.of(node, fences, uids), methods, seen, seeker, optional));
         }
         // After the nodes: a stop is not overdue for a silence that has just ended.
-        var sights = podTimes.withTimes(declared.key(), read, began, asking, api.observedSince());
-        var asked = new RelocationReading(api, relocated).of(group);
-        // A webhook may take its time to say no: it is asked only while nothing is to be done.
-        var refusing = Optional.of(namespace).filter(_ -> !read.isEmpty()
-                && read.stream().allMatch(p -> p.ready() || p.aside().isPresent()))
-                .flatMap(gates::refusing);
+        var sights = podTimes.withTimes(declared.key(), own.observed(), own.readAt(), own.readAtNanos(),
+                api.observedSince());
+        var asked = optional.orElse(() -> new RelocationReading(api, relocated).of(group), List::<Relocation>of);
+        var workloads = podReader.workloads(own, namespace, optional);
         var now = clock.instant();
         var state = new GroupState(now, downAfter, declared, shown(group, recorded.value(), pods),
-                readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights,
-                fit(namespace, pods, made, others),
-                new SurroundingsReading(api, readiness).of(group, declared, record, seen.sights.values(), asked,
-                        testimony(declared.uid(), record, pods), record.mandate().filter(m -> !m.isWithdrawn())
-                                .map(_ -> sharedVolumes.of(api, pods)).orElse(Map.of()),
-                        refusing, ControlPlaneNodes.vital(api.cachedControlPlaneNodes()), now));
+                readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights, workloads,
+                new SurroundingsReading(api, readiness, optional).of(group, declared, record, seen.sights.values(),
+                        asked,
+                        testimony(declared.uid(), record, pods), shared(api, record, pods, optional),
+                        failingWebhook.or(forecast::refusing),
+                        ControlPlaneNodes.vital(api.cachedControlPlaneNodes()), forecast.nextPods(), now));
         return Optional.of(new Observation(group, quorums.answered(state, group, seen.nodes), recorded.uid(),
                 recorded.version(), Map.copyOf(seen.versions), asked));
     }
 
-    /** Only for pods with the agent's volume, because the operator may read VolumeAttachments only if agents are installed. */
-    private static ObservedPod withBlockingAttachment(ApiReader api, Pod pod, ObservedPod observed,
-            GroupRecord record) {
-        var awaitsVolumes = observed.node().isPresent() && observed.phase() == ObservedPod.Phase.PENDING
-                && AgentCsiDriver.hasAgentVolume(pod);
-        return awaitsVolumes
-                ? Attachments.blocking(api, pod, record.owners()).map(observed::withTrouble).orElse(observed)
-                : observed;
+    /** Even if the list comes from the informer cache, a fence on which a proof may rest is read live. */
+    private static List<NodeFence> fences(CachingApi api, GroupRecord record, OptionalReads optional) {
+        var doubtful = record.unsettled().stream().map(Instance::podUid).collect(Collectors.toSet());
+        Predicate<NodeFence> proof = f -> Fences.proves(f, doubtful);
+        return optional.orElse(() -> Fences.confirmed(api.nodeFences(), proof, api::nodeFence),
+                () -> Fences.confirmed(api.cachedNodeFences(), proof, api::liveNodeFence));
+    }
+
+    /** Volumes that cannot be read count as shared. */
+    private Map<String, String> shared(ApiReader api, GroupRecord record, List<Pod> pods, OptionalReads optional) {
+        return record.mandate().filter(m -> !m.isWithdrawn()).isEmpty()
+                ? Map.of()
+                : optional.orElse(() -> sharedVolumes.of(api, pods),
+                        () -> pods.stream().collect(
+                                Collectors.toMap(p -> p.getMetadata().getUid(), _ -> "its volumes cannot be read")));
     }
 
     private AgentObservations testimony(String uid, GroupRecord record, List<Pod> pods) {
@@ -203,94 +192,6 @@ public final class Observer {
         private final Map<String, Node> nodes = new HashMap<>();
         private final Map<String, String> versions = new HashMap<>();
         private final List<String> unreadable = new ArrayList<>();
-    }
-
-    /** By resource, what makes its pods; where there is none at the moment, what made the last one. */
-    private Map<String, WorkloadReading.Found> made(CachingApi api, Declaration declared, GroupRecord record,
-            List<Pod> pods) {
-        var workloads = new WorkloadReading(api);
-        return declared.resources().stream().filter(Resource::workload)
-                .collect(Collectors.toMap(Resource::name, r -> {
-                    var own = pods.stream()
-                            .filter(p -> labelled(p, declared.name()) && PodReading.resource(p).equals(r.name()))
-                            .toList();
-                    var last = Optional.ofNullable(record.workloads().get(r.name()));
-                    return last.isEmpty() && own.isEmpty()
-                            ? workloads.first(declared.namespace(), declared.name(), r.name(),
-                                    api.cachedWorkloads(declared.namespace(), declared.name()))
-                            : workloads.of(declared.namespace(), declared.name(), r.name(), own, last,
-                                    stopped(record, r.name()), record.finished().containsKey(r.name()));
-                }));
-    }
-
-    /** When the last instance of a resource had stopped. */
-    private static Instant stopped(GroupRecord record, String resource) {
-        return record.instances().stream().filter(i -> i.resource().equals(resource))
-                .flatMap(i -> i.evidence().stream()).map(Evidence::time).max(Comparator.naturalOrder())
-                .orElse(record.since());
-    }
-
-    /**
-     * While a pod waits at the gate: other pods of its workload, each with its resource. They are of another group, or from
-     * before the template named one, and may run.
-     */
-    private Map<Pod, String> others(WorkloadReading workloads, Declaration declared, List<Pod> pods,
-            Map<String, WorkloadReading.Found> made) {
-        var known = pods.stream().map(p -> p.getMetadata().getUid()).collect(Collectors.toSet());
-        var others = new LinkedHashMap<Pod, String>();
-        pods.stream().filter(PodReading::gated).map(PodReading::resource).distinct().filter(made::containsKey)
-                .forEach(resource -> made.get(resource).maker()
-                        .map(m -> workloads.others(declared.namespace(), declared.name(), m)).orElse(List.of())
-                        .stream()
-                        .filter(p -> !known.contains(p.getMetadata().getUid()))
-                        .forEach(p -> others.put(p, resource)));
-        return others;
-    }
-
-    /** The workloads; one is invalid as long as nothing may be started for it. */
-    private Map<String, Workload> fit(String namespace, List<Pod> pods, Map<String, WorkloadReading.Found> made,
-            Map<Pod, ObservedPod> others) {
-        var fit = new HashMap<String, Workload>();
-        made.forEach((resource, found) -> fit.put(resource, found.workload() instanceof Workload.Valid valid
-                ? elsewhere(valid, resource, others).or(() -> gates.missing(namespace, pods))
-                        .<Workload>map(why -> new Workload.Invalid(List.of(why))).orElse(valid)
-                : found.workload()));
-        return fit;
-    }
-
-    /** Its pod of another group is that one's to stop, and its finalizer keeps the object until that is proven. */
-    private static Optional<String> elsewhere(Workload.Valid workload, String resource, Map<Pod, ObservedPod> others) {
-        return others.keySet().stream().filter(p -> others.get(p).resource().equals(resource))
-                .flatMap(p -> PodReading.group(p).map(g -> workload.kind() + " " + workload.name() + ": its pod "
-                        + p.getMetadata().getName() + " belongs to group " + g
-                        + " and may still be running; this group starts after that pod has been deleted").stream())
-                .sorted().findFirst();
-    }
-
-    /** Pods with the group's label, and those that the record knows though their label is gone. */
-    private List<Pod> pods(ApiReader api, ResourceGroup group, GroupRecord record) {
-        var namespace = group.getMetadata().getNamespace();
-        var pods = new ArrayList<>(api.podsWithLabels(namespace,
-                Map.of(Names.GROUP_LABEL, group.getMetadata().getName())));
-        var seen = pods.stream().map(p -> p.getMetadata().getUid()).collect(Collectors.toSet());
-        record.instances().stream().filter(i -> !seen.contains(i.podUid())).forEach(i -> api.pod(namespace, i.pod())
-                .filter(p -> p.getMetadata().getUid().equals(i.podUid())).ifPresent(pods::add));
-        return pods;
-    }
-
-    private static boolean labelled(Pod pod, String group) {
-        return PodReading.group(pod).filter(group::equals).isPresent();
-    }
-
-    /** Whether it waits at the gate, and its controller would make another by now: also of another resource. */
-    private boolean stale(WorkloadReading workloads, Pod pod, Declaration declared,
-            Map<String, WorkloadReading.Found> made) {
-        var labels = pod.getMetadata().getLabels();
-        var revision = labels == null ? null : labels.get("controller-revision-hash");
-        return revision != null && PodReading.gated(pod) && Optional.ofNullable(made.get(PodReading.resource(pod)))
-                .orElseGet(() -> workloads.of(declared.namespace(), declared.name(), PodReading.resource(pod),
-                        List.of(pod), Optional.empty(), Instant.EPOCH, false))
-                .revision().filter(r -> !r.equals(revision)).isPresent();
     }
 
     private static Set<String> relevant(ResourceGroup group, Declaration declared, GroupRecord record,
@@ -325,7 +226,7 @@ public final class Observer {
 
     private ObservedNode node(CachingApi api, String name, List<NodeFence> fences, List<FencingMethod> methods,
             Seen seen,
-            RoomReading.Seeker seeker) {
+            RoomReading.Seeker seeker, OptionalReads optional) {
         if (heartbeats.due(name, api.liveReadsSince())) {
             var asked = heartbeats.asking();
             api.nodeLease(name).ifPresentOrElse(l -> heartbeats.read(l, asked), () -> heartbeats.missing(name, asked));
@@ -333,7 +234,8 @@ public final class Observer {
         var found = api.node(name);
         found.ifPresent(n -> seen.nodes.put(name, n));
         var record = record(api, name, seen);
-        var room = found.map(n -> seeker.on(n, record)).orElse(ObservedNode.Room.AMPLE);
+        var room = found.map(n -> optional.orElse(() -> seeker.on(n, record), () -> ObservedNode.Room.AMPLE))
+                .orElse(ObservedNode.Room.AMPLE);
         return Nodes.of(name, found, heartbeats, api.observedSince(), fences, methods, remediations.apply(name), record,
                 room);
     }

@@ -63,6 +63,7 @@ public final class OtherGroups {
                 type -> Lists.any(conditions, c -> c.getType().equals(type) && c.getStatus().equals("True")));
         return new Other(true, status.map(ResourceGroupStatus::activeNode), ready,
                 declared.map(Declaration::priority).orElse(0), declared.map(Declaration::hosts).orElse(List.of()),
-                declared.map(Declaration::constraints).orElse(List.of()));
+                declared.map(Declaration::constraints).orElse(List.of()),
+                Lists.any(conditions, c -> c.getType().equals("ReadyToFailOver") && c.getStatus().equals("True")));
     }
 }

@@ -5,12 +5,14 @@ import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.AgentObservations;
+import io.quorate.core.state.NextPods;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.Surroundings;
 import io.quorate.core.state.Surroundings.Readiness;
 import io.quorate.observe.policy.Declarations;
 import io.quorate.observe.policy.Expressions;
 import io.quorate.observe.workload.ObjectReading;
+import io.quorate.port.ApiException;
 import io.quorate.port.ApiReader;
 import java.time.Instant;
 import java.util.Collection;
@@ -26,8 +28,10 @@ final class SurroundingsReading {
     private final ObjectReading objects;
     private final OtherGroups others;
     private final Rivals rivals;
+    private final OptionalReads optional;
 
-    SurroundingsReading(ApiReader api, Expressions readiness) {
+    SurroundingsReading(ApiReader api, Expressions readiness, OptionalReads optional) {
+        this.optional = optional;
         this.objects = new ObjectReading(api, readiness);
         this.others = new OtherGroups(api);
         this.rivals = new Rivals(api);
@@ -35,14 +39,15 @@ final class SurroundingsReading {
 
     Surroundings of(ResourceGroup group, Declaration declared, GroupRecord record, Collection<ObservedNode> nodes,
             List<Relocation> asked, AgentObservations testimony, Map<String, String> shared, Optional<String> refusing,
-            Set<String> vitalToControlPlane,
-            Instant now) {
+            Set<String> vitalToControlPlane, NextPods nextPods, Instant now) {
         var readiness = new HashMap<String, Readiness>();
         var wrong = objects(group, readiness, record.finished());
-        return new Surroundings(readiness, Map.of(), Declarations.window(group, now),
-                others.of(declared, nodes), rivals.of(declared, record, nodes, now),
+        var otherGroups = optional.orElse(() -> others.of(declared, nodes), Map::<String, Surroundings.Other>of);
+        var competitors = optional.orElse(() -> rivals.of(declared, record, nodes, now), List::<Surroundings.Rival>of);
+        return new Surroundings(readiness, Map.of(), Declarations.window(group, now), otherGroups, competitors,
                 asked.stream().map(RelocationReading::sight).toList(), testimony, shared, wrong, refusing,
-                vitalToControlPlane);
+                vitalToControlPlane,
+                optional.qualify(nextPods));
     }
 
     /**
@@ -59,6 +64,9 @@ final class SurroundingsReading {
                 if (resource.ref() != null) {
                     readiness.put(resource.name(), objects.of(group.getMetadata().getNamespace(), resource, job));
                 }
+            } catch (ApiException e) {
+                optional.tolerate(e);
+                readiness.put(resource.name(), new Readiness(false, "it cannot be read", job));
             } catch (Expressions.Invalid e) {
                 var why = "spec.resources[" + resource.name() + "].readiness.expression cannot be evaluated: "
                         + e.getMessage() + "; the resources after " + resource.name() + " wait until you correct the"

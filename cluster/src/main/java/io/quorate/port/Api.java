@@ -2,6 +2,7 @@ package io.quorate.port;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.Relocation;
@@ -35,6 +36,12 @@ public interface Api extends ApiReader {
 
     /** Returns the pod as admission would leave it, without creating it. */
     Pod createDryRun(Pod pod);
+
+    /** Sends an update that changes nothing through admission, as a dry run. */
+    void updateDryRun(Pod pod);
+
+    /** Reads an object from the API server with all of its fields. Every other read drops those that no plan needs. */
+    <T extends HasMetadata> Optional<T> untrimmed(Class<T> kind, String namespace, String name);
 
     /**
      * Applies a JSON Patch atomically. A failed {@code test} operation yields a 422 without details. Returns the patched pod, or

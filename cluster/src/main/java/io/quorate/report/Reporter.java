@@ -1,10 +1,14 @@
 package io.quorate.report;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.quorate.api.v1alpha1.HeldPod;
 import io.quorate.api.v1alpha1.OwnerStatus;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.core.owners.Relocations.Phase;
+import io.quorate.core.record.Decision;
 import io.quorate.core.report.Report;
 import io.quorate.core.report.Report.Answer;
 import io.quorate.core.report.Report.Condition;
@@ -21,11 +25,10 @@ import java.util.Set;
 /** The one place that writes a status: compares, and writes once, under the version the group was read at. */
 public final class Reporter {
 
-    private static final String REFUSED = "WriteRefused";
     /** Reasons of {@code Ready} that a person should hear of. */
     private static final Set<String> GRAVE = Set.of("FenceNeeded", "InvalidWorkload", "RecordUnreadable",
             "SpecUnreadable", "Contradiction", "AllOwnersAvoided", "VotesMissing", "InvalidExpression",
-            "OwnersPending", "InvalidWindow", "PodRefused", "OwnersGone", REFUSED);
+            "OwnersPending", "InvalidWindow", "PodRefused", "OwnersGone", "StartLoop", "SeveralPods");
 
     private final Api api;
     private final Clock clock;
@@ -71,23 +74,14 @@ public final class Reporter {
                 .anyMatch(c -> "Ready".equals(c.getType()) && "True".equals(c.getStatus()));
     }
 
-    /** What there is to tell where the API server refuses the next step, until a person has seen to it. */
-    public static Report refused(Report report, String why) {
-        var told = refusal(why);
-        return new Report(report.activeNode(), report.epoch(), report.quorum(), report.owners(), report.avoided(),
-                report.resources(), report.doubts(), report.asked(), report.history(), report.recovery(),
-                report.conditions().stream().map(c -> switch (c.type()) {
-                    case "Ready" -> new Condition(c.type(), Answer.FALSE, REFUSED, told);
-                    case "Stalled" -> new Condition(c.type(), Answer.TRUE, REFUSED, told);
-                    default -> c;
-                }).toList());
+    /** Reports that the API server rejects a write for a group that has not been planned yet. */
+    public void refused(ResourceGroup group, String why) {
+        stalled(group, FailureConditions.WRITE_REFUSED, "The API server rejected the operator's next write: " + why);
     }
 
-    private static String refusal(String why) { return "the API server rejected the operator's next write: " + why; }
-
-    /** Tells the same of a group that was not looked at yet. */
-    public void refused(ResourceGroup group, String why) {
-        stalled(group, REFUSED, refusal(why));
+    /** Reports that no plan can be computed for the group. */
+    public void failing(ResourceGroup group, String why) {
+        write(StatusView.with(FailureConditions.unknown(why), group, clock.instant()), group);
     }
 
     /** Tells how a request by hand stands. */
@@ -119,6 +113,9 @@ public final class Reporter {
         var written = write(StatusView.of(report, group, clock.instant()), group);
         if (written) {
             FailoverMeter.count(report, group);
+            CompletedMoves.since(group, report)
+                    .forEach(move -> events.tell(group, move.action() == Decision.Action.Failover,
+                            CompletedMoves.reason(move), CompletedMoves.summary(move)));
         }
         return written;
     }
@@ -134,6 +131,7 @@ public final class Reporter {
         changed.setStatus(next);
         api.updateStatus(changed);
         announce(before, next, group);
+        announceHeldPods(before, next, group);
         return true;
     }
 
@@ -155,6 +153,26 @@ public final class Reporter {
                 .findFirst();
         next.conditions().stream().filter(c -> c.getType().equals("Ready") && !was.equals(Optional.of(c.getReason())))
                 .findFirst()
-                .ifPresent(c -> events.tell(group, GRAVE.contains(c.getReason()), c.getReason(), c.getMessage()));
+                .ifPresent(c -> events.tell(group, GRAVE.contains(c.getReason()) || isStalled(next), c.getReason(),
+                        c.getMessage()));
+    }
+
+    private static boolean isStalled(ResourceGroupStatus status) {
+        return status.conditions().stream()
+                .anyMatch(c -> "Stalled".equals(c.getType()) && "True".equals(c.getStatus()));
+    }
+
+    private void announceHeldPods(ResourceGroupStatus before, ResourceGroupStatus next, ResourceGroup group) {
+        var known = Optional.ofNullable(before).map(ResourceGroupStatus::heldPods).orElse(List.of());
+        for (var held : Objects.requireNonNullElse(next.heldPods(), List.<HeldPod>of())) {
+            if (known.stream().noneMatch(k -> held.podUID().equals(k.podUID()))) {
+                var pod = new PodBuilder().withNewMetadata().withNamespace(group.getMetadata().getNamespace())
+                        .withName(held.pod())
+                        .withUid(held.podUID()).endMetadata().build();
+                var message = "Group " + group.getMetadata().getName() + " does not start pod " + held.pod() + ": "
+                        + held.message();
+                List.<HasMetadata>of(group, pod).forEach(about -> events.tell(about, true, "PodHeld", message));
+            }
+        }
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.QuorumStatus;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
+import io.quorate.core.state.NextPods;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -16,8 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Exports the status of groups and FencingMethods as gauges. A group has series of its own only while it has a problem, which
- * keeps the number of series small.
+ * Exports the status of groups and FencingMethods as gauges. A healthy group has one series, for its active node.
  */
 public final class StatusGauges {
 
@@ -25,6 +25,9 @@ public final class StatusGauges {
     private final MultiGauge problems;
     private final MultiGauge spare;
     private final MultiGauge methods;
+    private final MultiGauge activeNodes;
+    private final MultiGauge heldPods;
+    private final MultiGauge failing;
 
     public StatusGauges(MeterRegistry registry) {
         groups = MultiGauge.builder("quorate.groups")
@@ -36,6 +39,14 @@ public final class StatusGauges {
         spare = MultiGauge.builder("quorate.group.spare.owners")
                 .description("Number of additional owners that a group can lose and still have quorum."
                         + " Reported only while an owner is missing.")
+                .register(registry);
+        activeNodes = MultiGauge.builder("quorate.group.active.node")
+                .description("The value is 1 for the node on which the group holds its claim.").register(registry);
+        failing = MultiGauge.builder("quorate.group.reconcile.failing")
+                .description("The value is 1 while no reconciliation of the group has succeeded for 20 seconds.")
+                .register(registry);
+        heldPods = MultiGauge.builder("quorate.group.held.pods")
+                .description("Number of gated pods that the group does not start. Reported only while there are any.")
                 .register(registry);
         methods = MultiGauge.builder("quorate.fencing.method.ready")
                 .description("The value is 1 if the FencingMethod is ready, and 0 otherwise.").register(registry);
@@ -50,8 +61,26 @@ public final class StatusGauges {
                 .of(groupTags(g).and("condition", c.getType(), "reason", c.getReason()), 1))).toList(), true);
         spare.register(allGroups.stream().<MultiGauge.Row<?>>flatMap(g -> margin(g).stream()
                 .map(m -> MultiGauge.Row.of(groupTags(g), m))).toList(), true);
+        activeNodes
+                .register(
+                        allGroups
+                                .stream().<MultiGauge.Row<?>>flatMap(
+                                        g -> status(g).map(ResourceGroupStatus::activeNode).stream()
+                                                .map(node -> MultiGauge.Row.of(groupTags(g).and("node", node), 1)))
+                                .toList(),
+                        true);
+        heldPods.register(
+                allGroups.stream().<MultiGauge.Row<?>>flatMap(g -> status(g).map(ResourceGroupStatus::heldPods).stream()
+                        .map(pods -> MultiGauge.Row.of(groupTags(g), pods.size()))).toList(),
+                true);
         methods.register(allMethods.stream().<MultiGauge.Row<?>>map(m -> MultiGauge.Row
                 .of(Tags.of("method", m.getMetadata().getName()), isReady(m) ? 1 : 0)).toList(), true);
+    }
+
+    /** Replaces the series of the groups that cannot be reconciled. Their status may not show that, if it cannot be written. */
+    public void updateFailing(Collection<ResourceGroup> failingGroups) {
+        failing.register(
+                failingGroups.stream().<MultiGauge.Row<?>>map(g -> MultiGauge.Row.of(groupTags(g), 1)).toList(), true);
     }
 
     private static boolean isReady(FencingMethod method) {
@@ -75,7 +104,8 @@ public final class StatusGauges {
         return conditions(group).filter(c -> switch (c.getType()) {
             case "Ready", "Quorate" -> !c.getStatus().equals("True");
             case "Stalled" -> c.getStatus().equals("True");
-            case "ReadyToFailOver" -> active && c.getStatus().equals("False");
+            case "ReadyToFailOver" ->
+                active && (c.getStatus().equals("False") || NextPods.Reason.PodRefused.name().equals(c.getReason()));
             default -> false;
         });
     }

@@ -2,6 +2,7 @@ package io.quorate.report;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.quorate.api.v1alpha1.HeldPod;
 import io.quorate.api.v1alpha1.InDoubt;
 import io.quorate.api.v1alpha1.MachineSpec;
 import io.quorate.api.v1alpha1.OwnerStatus;
@@ -41,6 +42,7 @@ final class StatusView {
         var before = Optional.ofNullable(group.getStatus()).map(ResourceGroupStatus::conditions).orElse(List.of());
         var generation = group.getMetadata().getGeneration();
         return new ResourceGroupStatus(generation, report.activeNode().orElse(null), group.getSpec().nodes().getFirst(),
+                report.nextNode().orElse(null),
                 report.epoch(),
                 new QuorumStatus(rule, quorum.online(), quorum.of(), quorum.needed(), margin(quorum), quorum.summary()),
                 report.owners().stream().map(o -> owner(o, report.avoided())).toList(),
@@ -49,6 +51,10 @@ final class StatusView {
                                 i.podUid(), i.reason(), i.message()))
                         .toList(),
                 report.doubts().stream().limit(DOUBTS).map(StatusView::doubt).toList(),
+                report.heldPods().isEmpty()
+                        ? null
+                        : report.heldPods().stream().limit(DOUBTS).map(p -> new HeldPod(p.name(), p.uid(), p.message()))
+                                .toList(),
                 report.history().stream().limit(SHOWN).map(HistoryView::of).toList(),
                 report.recovery().map(HistoryView::of).orElse(null),
                 report.conditions().stream().map(c -> condition(c, generation, before, now)).toList());

@@ -171,6 +171,6 @@ class ActorTest {
         return new ObservedPod("main", "db-0", "u1", version, Optional.empty(), true, List.of(), forced, false,
                 OptionalLong.empty(), Optional.empty(), forced, ObservedPod.Phase.PENDING, false, List.of(), false,
                 Duration.ZERO, false,
-                "", 0, false, Map.of(), Optional.empty(), List.of());
+                "", 0, false, Map.of(), Optional.empty(), List.of(), false);
     }
 }

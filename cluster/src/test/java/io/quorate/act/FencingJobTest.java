@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.NodeFence;
+import io.quorate.api.v1alpha1.NodeFenceStatus;
 import io.quorate.core.fence.FenceState.Answer;
 import io.quorate.core.fence.FenceState.Attempt;
 import io.quorate.core.fence.FenceState.Result;
@@ -62,6 +63,25 @@ class FencingJobTest {
         pod("{nodeName: w4}", podStatus);
 
         assertThat(answer()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+            "{conditions: [{type: PodScheduled, reason: Unschedulable, message: untolerated taint}]} | untolerated taint",
+            "{containerStatuses: [{state: {waiting: {reason: ErrImagePull, message: not found}}}]} | ErrImagePull: not found"})
+    void an_attempt_whose_pod_never_started_says_why_even_after_the_deadline(String podStatus, String cause) {
+        begin();
+        pod("{}", podStatus);
+        var waiting = jobs.answer(fence, method, FIRST).message();
+        fence.setStatus(Manifests.read("{conditions: [{type: Succeeded, message: 'Fencing: " + waiting + "'}]}",
+                NodeFenceStatus.class));
+        api.pods.clear();
+        job().setStatus(
+                Manifests.read("{status: {conditions: [{type: Failed, status: 'True', message: deadline}]}}", Job.class)
+                        .getStatus());
+
+        assertThat(waiting).endsWith(cause);
+        assertThat(jobs.answer(fence, method, FIRST).message()).endsWith("deadline; its pod has not started: " + cause);
     }
 
     /** Its success would be taken for that of the other machine, which runs on. */

@@ -103,11 +103,13 @@ class ObserverTest {
                 SharedVolumes.DEFAULT);
     }
 
-    private GroupState observe() { return observer.observe(livePass(), "shop", "db").orElseThrow().state(); }
+    private GroupState observe() {
+        return observer.observe(livePass(), "shop", "db", new OptionalReads(false)).orElseThrow().state();
+    }
 
     @Test
     void a_group_that_is_gone_is_not_observed() {
-        assertThat(observer.observe(livePass(), "shop", "other")).isEmpty();
+        assertThat(observer.observe(livePass(), "shop", "other", new OptionalReads(false))).isEmpty();
     }
 
     @Test
@@ -116,7 +118,7 @@ class ObserverTest {
                 List.of(), List.of(), List.of());
         nodeRecords.write(Optional.empty(), record);
 
-        var seen = observer.observe(livePass(), "shop", "db").orElseThrow();
+        var seen = observer.observe(livePass(), "shop", "db", new OptionalReads(false)).orElseThrow();
 
         assertThat(seen.state()).returns(4L, GroupState::shownEpoch).returns(new Recorded.Absent(),
                 GroupState::recorded);
@@ -191,7 +193,8 @@ class ObserverTest {
                     return found;
                 });
 
-        assertThat(observer.observe(caching(late, cache), "shop", "db").orElseThrow().state().pods()).singleElement()
+        assertThat(observer.observe(caching(late, cache), "shop", "db", new OptionalReads(false)).orElseThrow().state()
+                .pods()).singleElement()
                 .returns(false, ObservedPod::deleted);
         assertThat(observe().pods()).singleElement().returns(true, ObservedPod::deleted);
     }
@@ -224,7 +227,9 @@ class ObserverTest {
         var cache = new ReconcileCache(nanoTime::get);
         cache.beginLiveAfterEvent();
 
-        var seen = observer.observe(new SharedReads(api, () -> told, nanoTime::get).api(cache), "shop", "db")
+        var seen = observer
+                .observe(new SharedReads(api, () -> told, nanoTime::get).api(cache), "shop", "db",
+                        new OptionalReads(false))
                 .orElseThrow();
 
         assertThat(seen.state().node("w1").fences()).extracting(ObservedFence::state)
@@ -409,10 +414,10 @@ class ObserverTest {
 
         assertThat(others).containsOnlyKeys("shop/a", "shop/b", "shop/c", "shop/gone");
         assertThat(others.get("shop/a")).isEqualTo(new Other(true, Optional.of("w2"), true, 7, List.of("w1", "w2"),
-                List.of(new Constraint(Constraint.Kind.SAME_NODE, "shop/c", true))));
+                List.of(new Constraint(Constraint.Kind.SAME_NODE, "shop/c", true)), false));
         assertThat(others.get("shop/b")).returns(Optional.of("w1"), Other::node).returns(false, Other::ready);
         assertThat(others.get("shop/c"))
-                .isEqualTo(new Other(true, Optional.empty(), false, 0, List.of("w1", "w2"), List.of()));
+                .isEqualTo(new Other(true, Optional.empty(), false, 0, List.of("w1", "w2"), List.of(), false));
         assertThat(others.get("shop/gone")).returns(false, Other::exists);
     }
 

@@ -54,7 +54,7 @@ class MetersTest {
         return new Report(Optional.of("w2"), 2,
                 new Quorum(QuorumPolicy.Rule.MAJORITY, 2, 2, 2, Quorum.Verdict.YES, List.of(), ""), List.of(),
                 List.of(), List.of(), List.of(), List.of(), history,
-                Optional.of(new Recovery(Duration.ofSeconds(30), List.of())), List.of());
+                Optional.of(new Recovery(Duration.ofSeconds(30), List.of())), List.of(), Optional.empty(), List.of());
     }
 
     private static ResourceGroup groupWithHistory(String history) {
@@ -126,5 +126,14 @@ class MetersTest {
 
     private static NodeFenceStatus fence(String... attempts) {
         return Manifests.read("attempts: [" + String.join(", ", attempts) + "]", NodeFenceStatus.class);
+    }
+
+    @Test
+    void a_completed_failover_is_summarized_in_one_message() {
+        assertThat(CompletedMoves.since(groupWithHistory(""), report(List.of(failover(2, true))))).singleElement()
+                .returns("FailedOver", CompletedMoves::reason)
+                .returns(
+                        "Failed over from w1 to w2 in 40s because w1 stopped responding. A FencingMethod powered off w1. The epoch is now 2.",
+                        CompletedMoves::summary);
     }
 }

@@ -63,7 +63,8 @@ class ReporterTest {
                         Optional.empty()), List.of("StopProof"), Optional.of("w2.1f0a"))),
                 List.of(), List.of(),
                 Optional.empty(), List.of(new Report.Condition("Ready", ready, reason, message),
-                        new Report.Condition("Quorate", Report.Answer.UNKNOWN, "VotesUndecided", "")));
+                        new Report.Condition("Quorate", Report.Answer.UNKNOWN, "VotesUndecided", "")),
+                Optional.of("w2"), List.of());
     }
 
     @Test

@@ -100,4 +100,15 @@ class StatusGaugesTest {
         assertThat(series()).containsExactly("quorate.fencing.method.ready ipmi = 1",
                 "quorate.fencing.method.ready new = 0");
     }
+
+    @Test
+    void a_group_reports_its_node_and_its_held_pods() {
+        gauges.update(List.of(Manifests.read("""
+                metadata: {namespace: shop, name: db}
+                status: {activeNode: w2, heldPods: [{pod: backup-1}]}
+                """, ResourceGroup.class)), List.of());
+
+        assertThat(series()).contains("quorate.group.active.node db shop w2 = 1",
+                "quorate.group.held.pods db shop = 1");
+    }
 }

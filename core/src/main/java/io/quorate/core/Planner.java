@@ -26,6 +26,7 @@ import io.quorate.core.rules.UngatedPods;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.GroupState;
 import io.quorate.core.state.Recorded;
+import io.quorate.core.step.FailedSteps;
 import io.quorate.core.step.Refusal;
 import io.quorate.core.step.Step;
 import java.util.ArrayList;
@@ -41,15 +42,20 @@ public final class Planner {
     private Planner() {}
 
     public static Plan plan(GroupState state) {
+        return plan(state, FailedSteps.NONE);
+    }
+
+    /** Plans without the failed steps, where no later rule depends on them. */
+    public static Plan plan(GroupState state, FailedSteps failed) {
         var s = Situation.of(state);
-        var steps = steps(s);
+        var steps = steps(s, failed);
         var refusals = refusals(s);
         var report = Report.of(s);
         return new Plan(steps, refusals, report, RequeueAfter.in(s, report, refusals), released(s, steps));
     }
 
     /** The first rule that has something to do. Each may rely on it that those before it have nothing to do. */
-    private static List<Step> steps(Situation s) {
+    private static List<Step> steps(Situation s, FailedSteps failed) {
         if (s.state().recorded() instanceof Recorded.Unreadable) {
             return List.of();
         }
@@ -67,13 +73,14 @@ public final class Planner {
         }
         if (s.declared().run() == Declaration.Run.PAUSED) {
             // Only what is known is kept up to date.
-            return first(() -> NodeUpkeep.steps(s), () -> Rebuild.steps(s), () -> UngatedPods.steps(s),
-                    () -> RecordUpdate.settled(s), () -> Stopping.lettingGo(s), () -> NodeUpkeep.withdrawals(s),
+            return first(() -> failed.skip(NodeUpkeep.steps(s)), () -> Rebuild.steps(s), () -> UngatedPods.steps(s),
+                    () -> RecordUpdate.settled(s), () -> failed.skip(Stopping.lettingGo(s)),
+                    () -> failed.skip(NodeUpkeep.withdrawals(s)),
                     () -> NodeUpkeep.givenUp(s));
         }
         return first(
                 // The records of its nodes tell which are up, and in which boot.
-                () -> NodeUpkeep.steps(s),
+                () -> failed.skip(NodeUpkeep.steps(s)),
                 // A record that is lost or behind is put together again from what is there.
                 () -> Rebuild.steps(s),
                 // What runs and never passed the gate is written down, and kept from vanishing unproven.
@@ -83,7 +90,7 @@ public final class Planner {
                 // Evidence, failures, readiness; and whether the claim stays.
                 () -> RecordUpdate.steps(s),
                 // What has no right to run is deleted; what is proven stopped is let go.
-                () -> Stopping.steps(s),
+                () -> failed.skip(Stopping.steps(s)),
                 // Where its nodes can make sure that it is halted for good, they do.
                 () -> Sealing.steps(s),
                 // A node whose kubelet has failed loses its votes.
@@ -94,7 +101,7 @@ public final class Planner {
                 () -> NewVoters.steps(s),
                 // The claimed node's room is the group's.
                 () -> Starting.room(s),
-                () -> NodeUpkeep.withdrawals(s),
+                () -> failed.skip(NodeUpkeep.withdrawals(s)),
                 // Hold, allot, claim and admit, open the gate.
                 () -> Starting.steps(s),
                 // Room for a claim that is not made after all is given back.

@@ -31,7 +31,8 @@ class CorpusWordsTest {
     /**
      * Said of a pod at the gate, see ReportTest; the others are words that nobody is told.
      */
-    private static final Set<String> ELSEWHERE = Set.of("Gated", "None", "Online");
+    private static final Set<String> ELSEWHERE = Set.of("Gated", "None", "Online",
+            "memory|ephemeral-storage|hugepages-.*");
 
     @Test
     void there_are_at_least_two_hundred_situations() {

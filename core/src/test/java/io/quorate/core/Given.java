@@ -35,7 +35,7 @@ public final class Given {
     private static final Set<String> KEYS = Set.of("story", "proves", "group", "nodes", "record", "pods", "workload",
             "workloads", "objects", "sufficient", "window", "groups", "rivals", "relocations", "agents", "shared",
             "wrong",
-            "refusing", "controlPlane");
+            "refusing", "controlPlane", "next");
 
     private Given() {}
 

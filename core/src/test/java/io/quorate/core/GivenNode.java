@@ -50,6 +50,8 @@ final class GivenNode {
     private final List<String> taints = new ArrayList<>();
     private final List<ObservedFence> fences = new ArrayList<>();
     private final List<Allocation> others = new ArrayList<>();
+    private final List<String> softTaints = new ArrayList<>();
+    private Optional<String> alsoListedBy = Optional.empty();
     private int load;
     private ObservedNode.Fencer fencer = ObservedNode.Fencer.NOTHING;
     private Optional<Long> allotted;
@@ -75,8 +77,8 @@ final class GivenNode {
      * commas: {@code slow 30s} (renews less often, and may be silent for that much longer), {@code overdue} (an unproven node has missed its first renewal), {@code cordoned}, {@code remediated}, {@code out-of-service}, {@code contradicted}, {@code declared out of service by us}, {@code boot 2}, {@code another machine},
      * {@code clone} (another machine, from the same disk image), {@code registered anew}, {@code no record}, {@code record up|down}, {@code up for 5m},
      * {@code lost 40m and 20m and 1m ago}, {@code allotted 3} (for what its pods ask), {@code allotted 3 for cpu 1}, {@code apart from nobody} (as its room says, whatever the group declares),
-     * {@code not allotted}, {@code room of shop/other}, {@code room of shop/other apart from this}, {@code free cpu 2
-     * memory 4}, {@code load 300}, {@code barrier WORDS}, {@code fenceable [by a person]}, {@code broken method}, {@code fenced boot 1}, {@code noted boot
+     * {@code not allotted}, {@code listed by shop/other}, {@code room of shop/other [for cpu 2]}, {@code room of shop/other apart from this}, {@code free cpu 2
+     * memory 4}, {@code load 300}, {@code barrier WORDS}, {@code soft-taint KEY}, {@code fenceable [by a person]}, {@code broken method}, {@code fenced boot 1}, {@code noted boot
      * 1} (its record says that it renewed its Lease under the taint), and {@code fence
      * running|succeeded|failed|contradicted|attested [for its silence] of boot 1 [on another machine] covers db-0 and db-1}.
      */
@@ -86,7 +88,7 @@ final class GivenNode {
             word(words[0], words.length > 1 ? words[1] : "");
         }
         var machine = exists ? machine() : new Machine("", "", "", "", "");
-        var room = new ObservedNode.Room(free, load, barriers, taints);
+        var room = new ObservedNode.Room(free, load, barriers, taints, softTaints);
         var bare = new ObservedNode(name, exists, machine, heartbeat, exists && notReady.isZero(), notReady, cordoned,
                 remediation, outOfService, room, fences, fencer, Optional.empty());
         if (unrecorded || !listed() && recovery.isEmpty()) {
@@ -94,7 +96,8 @@ final class GivenNode {
         }
         return new ObservedNode(name, exists, machine, heartbeat, exists && notReady.isZero(), notReady, cordoned,
                 remediation, outOfService, room, fences, fencer,
-                Optional.of(record(machine, bare.standing(Given.DOWN_AFTER))));
+                Optional.of(record(machine, bare.standing(Given.DOWN_AFTER)))
+                        .map(r -> alsoListedBy.map(r::listedBy).orElse(r)));
     }
 
     private Machine machine() {
@@ -144,6 +147,8 @@ final class GivenNode {
             case "not" -> allotted = Optional.empty();
             case "room" -> others.add(other(rest.substring(3)));
             case "free" -> free.putAll(Given.amounts(rest));
+            case "soft-taint" -> softTaints.add(rest);
+            case "listed" -> alsoListedBy = Optional.of(rest.substring("by ".length()));
             case "load" -> load = Integer.parseInt(rest);
             case "barrier" -> (rest.startsWith("taint ") ? taints : barriers).add(rest);
             case "fenceable" -> fencer = rest.isEmpty() ? ObservedNode.Fencer.METHOD : ObservedNode.Fencer.PERSON;
@@ -157,7 +162,8 @@ final class GivenNode {
 
     private Allocation other(String text) {
         var group = text.split(" ")[0];
-        return new Allocation(group, "uid-of-" + group, 1, Map.of(),
+        return new Allocation(group, "uid-of-" + group, 1,
+                text.contains(" for ") ? Given.amounts(text.split(" for ")[1]) : Map.of(),
                 text.endsWith("apart from this") ? List.of(declared.key()) : List.of());
     }
 
@@ -171,7 +177,9 @@ final class GivenNode {
                 Given.machine(name, other, "", boot), Set.copyOf(Given.names(words[2])),
                 attested ? Evidence.Kind.Attested : Evidence.Kind.NodeFenced,
                 attested ? ObservedFence.State.SUCCEEDED : GivenGroup.constant(ObservedFence.State.class, state), "",
-                Given.EARLIER.plusSeconds(10), state.equals(words[0]));
+                Given.EARLIER.plusSeconds(10), state.equals(words[0]),
+                Optional.of("ipmi, attempt 1 of 2, until 2026-11-23T12:01:10Z")
+                        .filter(_ -> words[0].equals("running")));
     }
 
     private NodeRecord record(Machine machine, NodeHealth standing) {

@@ -39,7 +39,7 @@ final class GivenPods {
      * The key is the pod's name, or {@code name/which} for another pod of the same name. Its state is {@code gated},
      * {@code unbound} or {@code on n1}; then, after commas: {@code held} (or {@code held before}: under a record that was
      * lost), {@code epoch 3}, {@code running},
-     * {@code ready}, {@code not-ready 5m}, {@code deleted}, {@code forced}, {@code failed by kubelet|others}, {@code succeeded}, {@code stale},
+     * {@code ready}, {@code not-ready 5m}, {@code deleted}, {@code forced}, {@code failed by kubelet|others}, {@code succeeded}, {@code stale}, {@code evicted},
      * {@code unschedulable} (for a minute, if {@code not-ready} does not follow), {@code other gate x}, {@code resource db},
      * {@code restarts 3}, {@code asks cpu 2}, {@code deleted 5m ago}, {@code trouble WORDS},
      * {@code aside: WHY} (at the gate, and not for the group to run), {@code awaited by FINALIZER}. A running pod has a running container {@code db}, a failed one a
@@ -65,7 +65,7 @@ final class GivenPods {
             var words = part.split(" ", 2);
             switch (words[0]) {
                 case "held" -> flags.add(part);
-                case "gated", "unbound", "forced", "stale" -> flags.add(words[0]);
+                case "gated", "unbound", "forced", "stale", "evicted" -> flags.add(words[0]);
                 case "unschedulable" -> {
                     flags.add(words[0]);
                     notReady = Given.span("1m");
@@ -109,7 +109,7 @@ final class GivenPods {
                 flags.contains("forced"), phase, kubelet, sights, flags.contains("ready"),
                 notReady, flags.contains("unschedulable"),
                 flags.contains("unschedulable") ? "0/9 nodes are available: Insufficient memory" : trouble, restarts,
-                flags.contains("stale"), requests, aside, awaited);
+                flags.contains("stale"), requests, aside, awaited, flags.contains("evicted"));
     }
 
     /** {@code running}, {@code terminated}, {@code unreported}, {@code waiting} or {@code waiting again}. */

@@ -88,7 +88,7 @@ final class GivenRecord {
 
     /**
      * {@code db-0 on n1}; then, after commas: {@code resource db}, {@code epoch 2}, {@code found}, {@code for 5m},
-     * {@code unready} (never seen ready), {@code restarts 2}, {@code stopping in boot 1}, {@code stopped by X},
+     * {@code unready} (never seen ready), {@code restarts 2}, {@code stopping in boot 1}, {@code stopped by X}, {@code just stopped},
      * {@code unproven} (stopped, and nothing says why), {@code of an unknown machine}.
      */
     private static Instance instance(long epoch, String text) {
@@ -126,6 +126,7 @@ final class GivenRecord {
             case "of" -> i.boundTo(i.node(), new Machine("", "", "", "", ""));
             case "restarts" -> i.restarted(Integer.parseInt(last));
             case "stopping" -> i.stopping(Given.EARLIER, "boot-" + last);
+            case "just" -> i.stopped(new Evidence(Evidence.Kind.StopProof, "", Given.NOW.minusSeconds(1)));
             case "stopped" -> i.stopped(new Evidence(Evidence.Kind.valueOf(last), "", Given.EARLIER));
             default -> throw new IllegalArgumentException("instance: " + part);
         };

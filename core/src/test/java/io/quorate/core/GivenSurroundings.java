@@ -1,6 +1,7 @@
 package io.quorate.core;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.core.state.NextPods;
 import io.quorate.core.state.Surroundings;
 import io.quorate.core.state.Surroundings.CalendarWindow;
 import io.quorate.core.state.Surroundings.Other;
@@ -37,7 +38,20 @@ final class GivenSurroundings {
                         .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().asText())),
                 Optional.ofNullable(root.get("wrong")).map(JsonNode::asText),
                 Optional.ofNullable(root.get("refusing")).map(JsonNode::asText),
-                Set.copyOf(Given.texts(root.path("controlPlane"))));
+                Set.copyOf(Given.texts(root.path("controlPlane"))), nextPods(root.path("next")));
+    }
+
+    /** {@code asks: {main: cpu 2}}, {@code unverified: [WORDS]}, {@code unreadable: [WORDS]} and {@code scheduled: [RESOURCE]}. */
+    private static NextPods nextPods(JsonNode next) {
+        Given.only(next, Set.of("asks", "unverified", "unreadable", "scheduled"));
+        return new NextPods(
+                next.path("asks").propertyStream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, e -> Given.amounts(e.getValue().asText()))),
+                Stream.concat(Given.texts(next.path("unverified")).stream().map(NextPods::unverified),
+                        Given.texts(next.path("unreadable")).stream()
+                                .map(why -> new NextPods.Risk(NextPods.Reason.ReconcileFailed, why)))
+                        .toList(),
+                Set.copyOf(Given.texts(next.path("scheduled"))));
     }
 
     /** {@code yes}, or {@code no: why}. */
@@ -67,7 +81,8 @@ final class GivenSurroundings {
 
     /**
      * By key: {@code ready on n1}, {@code starting on n1}, {@code idle}, {@code gone}; then {@code , priority 5}; then
-     * {@code ; apart from shop/a}, its constraints, and {@code ; owners n1 and n2} where they are others.
+     * {@code ; apart from shop/a}, its constraints, and {@code ; owners n1 and n2} where they are others;
+     * {@code ; at risk} if it is not ready to fail over.
      */
     private static Map<String, Other> others(JsonNode groups, List<String> owners) {
         var all = new HashMap<String, Other>();
@@ -80,7 +95,9 @@ final class GivenSurroundings {
                     words[0].equals("ready"), parts.length > 1 ? Integer.parseInt(parts[1]) : 0,
                     Stream.of(told).filter(t -> t.startsWith(OWNERS)).findFirst()
                             .map(t -> Given.names(t.substring(OWNERS.length()))).orElse(owners),
-                    Stream.of(told).skip(1).filter(t -> !t.startsWith(OWNERS)).map(GivenGroup::constraint).toList()));
+                    Stream.of(told).skip(1).filter(t -> !t.startsWith(OWNERS) && !t.equals("at risk"))
+                            .map(GivenGroup::constraint).toList(),
+                    !e.getValue().asText().contains("; at risk")));
         });
         return all;
     }

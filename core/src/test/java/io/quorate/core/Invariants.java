@@ -75,7 +75,8 @@ final class Invariants {
                 before.mandate().flatMap(VotingRecord::config), said.votesFreeFor(), said.sealRequested(),
                 said.sealedConfig(), said.lease());
         return new Surroundings(now.objects(), now.sufficient(), now.window(), now.others(), now.rivals(),
-                now.relocations(), free, now.shared(), now.wrong(), now.refusing(), now.vitalToControlPlane());
+                now.relocations(), free, now.shared(), now.wrong(), now.refusing(), now.vitalToControlPlane(),
+                now.nextPods());
     }
 
     /** Why the group would not be taken off its node if that fell silent now. */

@@ -90,7 +90,8 @@ public enum Measured {
         for (var node : state.nodes().values()) {
             var carried = neighbours(CARRIED, "on-" + node.name() + "-");
             carried.forEach(
-                    k -> others.put(k, new Other(true, Optional.of(node.name()), true, 0, List.of(), List.of())));
+                    k -> others.put(k,
+                            new Other(true, Optional.of(node.name()), true, 0, List.of(), List.of(), false)));
             nodes.put(node.name(), new ObservedNode(node.name(), node.exists(), node.machine(), node.heartbeat(),
                     node.ready(), node.notReadyFor(), node.cordoned(), node.remediation(), node.outOfService(),
                     node.room(), node.fences(), node.fencer(), node.record().map(r -> beside(r, carried))));
@@ -99,7 +100,7 @@ public enum Measured {
         return new GroupState(state.now(), state.downAfter(), state.declared(), state.shownEpoch(), state.recorded(),
                 nodes, state.pods(), state.workloads(), new Surroundings(old.objects(), old.sufficient(), old.window(),
                         others, old.rivals(), old.relocations(), old.testimony(), old.shared(), old.wrong(),
-                        old.refusing(), old.vitalToControlPlane()));
+                        old.refusing(), old.vitalToControlPlane(), old.nextPods()));
     }
 
     private static NodeRecord beside(NodeRecord record, List<String> carried) {

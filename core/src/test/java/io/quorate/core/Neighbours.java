@@ -8,6 +8,7 @@ import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.AgentObservations;
 import io.quorate.core.state.GroupState;
 import io.quorate.core.state.Heartbeat;
+import io.quorate.core.state.NextPods;
 import io.quorate.core.state.ObservedContainer;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.ObservedPod;
@@ -162,7 +163,7 @@ final class Neighbours {
         return new ObservedPod("main", name, uid, "1", node, node.isEmpty(), List.of(), held, held, epoch, deletedAt,
                 deletedAt.isPresent(), phase, true, List.of(new ObservedContainer("app", container, node.isPresent())),
                 runs && deletedAt.isEmpty(), Duration.ZERO, false, "", 0, false, Map.of("memory", asked),
-                Optional.empty(), List.of());
+                Optional.empty(), List.of(), false);
     }
 
     private GroupState see(Group group) {
@@ -171,13 +172,14 @@ final class Neighbours {
         var others = new HashMap<String, Other>();
         groups.forEach((key, other) -> others.put(key, new Other(true, other.record.held().map(Claim::node),
                 other.pod.filter(p -> p.ready() && !p.deleted()).isPresent(), other.declared.priority(),
-                other.declared.nodes(), List.of())));
+                other.declared.nodes(), List.of(), false)));
         others.remove(group.declared.key());
         return new GroupState(now, Given.DOWN_AFTER, group.declared, group.record.epoch(),
                 new Recorded.Present(group.record, true), nodes,
                 group.pod.stream().toList(), Map.of("main", new Workload.Valid("StatefulSet", group.declared.name())),
                 new Surroundings(Map.of(), Map.of(), Optional.empty(), others, List.of(), group.relocations,
-                        AgentObservations.NONE, Map.of(), Optional.empty(), Optional.empty(), Set.of()));
+                        AgentObservations.NONE, Map.of(), Optional.empty(), Optional.empty(), Set.of(),
+                        NextPods.UNKNOWN));
     }
 
     private ObservedNode node(Group group, String name) {

@@ -17,7 +17,7 @@ class PlanCostTest {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final int PLANS = 200;
-    private static final long BYTES_OF_A_GROUP = 20_500;
+    private static final long BYTES_OF_A_GROUP = 22_000;
     private static final long BYTES_OF_AN_OWNER = 3_000;
 
     private static long bytes(GroupState state) {

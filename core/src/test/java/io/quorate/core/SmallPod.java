@@ -58,6 +58,6 @@ final class SmallPod {
                 deleted ? Optional.of(SmallWorld.NOW) : Optional.empty(), forced, phase, true,
                 List.of(new ObservedContainer("db", state, ended || runs)), runs && !deleted, Duration.ZERO, false, "",
                 0, false,
-                Map.of(), Optional.empty(), List.of());
+                Map.of(), Optional.empty(), List.of(), false);
     }
 }

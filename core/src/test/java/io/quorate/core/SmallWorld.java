@@ -156,7 +156,7 @@ final class SmallWorld {
 
     private static ObservedFence fence(String node, Set<String> covers) {
         return new ObservedFence("fence-" + node, machine(node, 1), covers, Evidence.Kind.NodeFenced,
-                ObservedFence.State.SUCCEEDED, "", NOW, true);
+                ObservedFence.State.SUCCEEDED, "", NOW, true, Optional.empty());
     }
 
     private static Machine machine(String node, int boot) {

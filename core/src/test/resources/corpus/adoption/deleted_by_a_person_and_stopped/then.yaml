@@ -16,7 +16,7 @@ conditions:
   Exclusive: "FALSE NotGated — db-0 on n299 never passed the scheduling gate. The deletion has begun, but the stop is not proven yet."
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n202.
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, READY Eligible"

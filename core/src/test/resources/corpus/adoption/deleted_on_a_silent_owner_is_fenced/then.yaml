@@ -11,7 +11,7 @@ conditions:
   Exclusive: "FALSE NotGated — db-0 on n208 never passed the scheduling gate. The deletion has begun, but the stop is not proven yet."
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n202.
 votes:
   n202: "counted, READY Eligible"
   n208: "missing, IMPOSSIBLE NodeSilent — Node n208 sends no heartbeats (Lease renewals). Its boot ID is boot-1."

@@ -10,7 +10,7 @@ conditions:
   Exclusive: "FALSE NotGated — db-a on n208, db-b on n208 never passed the scheduling gate and may be running. The group adopts such a pod in place once it is the only instance and runs on an online owner. Otherwise, delete the pod."
   Suspended: FALSE Quorate
   Stalled: "TRUE Contradiction — db-a on n208, db-b on n208 never passed the scheduling gate and may be running where the group is not allowed to run. Delete each such pod with `kubectl -n shop delete pod NAME`."
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n202.
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, READY Eligible"

@@ -6,7 +6,7 @@ resources:
 conditions:
   Ready: "FALSE Contradiction — Several instances may be running, and Quorate cannot tell which one is right: db-a on n202, db-b on n208. Stop all but one with `kubectl -n shop delete pod NAME`."
   Quorate: "FALSE VotesMissing — The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no heartbeats)."
-  Active: FALSE EvidenceMissing — db-a may still be running on n202 (online). db-b may still be running on n208 (no heartbeats).
+  Active: FALSE EvidenceMissing — db-a may still be running on n202 (online). db-b may still be running on n208 (no heartbeats). Node n208 was declared down at 2026-11-23T11:59:00Z.
   Exclusive: FALSE EvidenceMissing — db-a may still be running on n202 (online). db-b may still be running on n208 (no heartbeats).
   Suspended: "FALSE Frozen — Quorum is lost, but spec.quorum.onLoss is Freeze: running pods keep running, and nothing is started or moved."
   Stalled: "TRUE Contradiction — Several instances may be running, and Quorate cannot tell which one is right: db-a on n202, db-b on n208. Stop all but one with `kubectl -n shop delete pod NAME`."

@@ -9,7 +9,7 @@ conditions:
   Exclusive: "UNKNOWN RecordUnreadable — The group's record is inconsistent (instances: pod db-0 of epoch 5 is ahead of data.epoch 2). Nothing is started or stopped. Restore the record as it was. Or, once all pods of the group have stopped, remove the record's finalizer and delete the record."
   Suspended: "UNKNOWN RecordUnreadable — The group's record is inconsistent (instances: pod db-0 of epoch 5 is ahead of data.epoch 2). Nothing is started or stopped. Restore the record as it was. Or, once all pods of the group have stopped, remove the record's finalizer and delete the record."
   Stalled: "TRUE RecordUnreadable — The group's record is inconsistent (instances: pod db-0 of epoch 5 is ahead of data.epoch 2). Nothing is started or stopped. Restore the record as it was. Or, once all pods of the group have stopped, remove the record's finalizer and delete the record."
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n202.
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, READY Eligible"

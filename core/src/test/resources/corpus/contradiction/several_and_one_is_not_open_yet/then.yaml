@@ -5,13 +5,13 @@ active: "nowhere, epoch 4"
 resources:
   - "main: db-a InDoubt"
 conditions:
-  Ready: FALSE EvidenceMissing — db-a may still be running on n202 (online). The group does not start again until the stop is proven; the next owner is n202.
+  Ready: "FALSE EvidenceMissing — db-a may still be running on n202 (online). Once the stop is proven, the group starts on n202. No action is needed."
   Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
-  Active: FALSE EvidenceMissing — db-a may still be running on n202 (online). The group does not start again until the stop is proven; the next owner is n202.
+  Active: "FALSE EvidenceMissing — db-a may still be running on n202 (online). Once the stop is proven, the group starts on n202. No action is needed."
   Exclusive: FALSE EvidenceMissing — db-a may still be running on n202 (online).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n202.
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, READY Eligible"

@@ -4,13 +4,13 @@ active: "nowhere, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (a different machine now has that name). A different machine now has the name n202 and cannot report on the old one. Make sure that the machine with system UUID system-n202 is powered off, then remove the entry of db-0 from the group's record."
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (a different machine now has that name). Node n202 was declared down at 2026-11-23T11:59:00Z. A different machine now has the name n202 and cannot report on the old one. Make sure that the machine with system UUID system-n202 is powered off, then run `kubectl quorate confirm-stopped n202 --boot-id boot-1`. Once the stop is proven, the group starts on n208."
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
-  Active: FALSE EvidenceMissing — db-0 may still be running on n202 (a different machine now has that name). The group does not start again until the stop is proven; the next owner is n208.
+  Active: "FALSE EvidenceMissing — db-0 may still be running on n202 (a different machine now has that name). Node n202 was declared down at 2026-11-23T11:59:00Z. Once the stop is proven, the group starts on n208."
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (a different machine now has that name).
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (a different machine now has that name). A different machine now has the name n202 and cannot report on the old one. Make sure that the machine with system UUID system-n202 is powered off, then remove the entry of db-0 from the group's record."
-  ReadyToFailOver: FALSE NotActive
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (a different machine now has that name). Node n202 was declared down at 2026-11-23T11:59:00Z. A different machine now has the name n202 and cannot report on the old one. Make sure that the machine with system UUID system-n202 is powered off, then run `kubectl quorate confirm-stopped n202 --boot-id boot-1`. Once the stop is proven, the group starts on n208."
+  ReadyToFailOver: FALSE NotActive — The group starts next on n208.
 votes:
   n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n208: "counted, READY Eligible"

@@ -10,7 +10,7 @@ conditions:
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (online).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n208.
 votes:
   n202: "counted, IMPOSSIBLE OutOfService — Node n202 has the taint node.kubernetes.io/out-of-service. Remove the taint once the node is healthy again."
   n208: "counted, READY Eligible"

@@ -4,12 +4,12 @@ active: "n202, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (unreachable from the group's other nodes). Power off n202. Make sure that the machine is off, then run `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (unreachable from the group's other nodes). Power off n202. Make sure that the machine is off, then run `kubectl quorate confirm-stopped n202 --boot-id boot-1`. Once the stop is proven, the group starts on n208."
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (unreachable from the group's other nodes)."
   Active: UNKNOWN NodeSilent — Node n202 is unreachable from the group's other nodes.
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (unreachable from the group's other nodes).
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (unreachable from the group's other nodes). Power off n202. Make sure that the machine is off, then run `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (unreachable from the group's other nodes). Power off n202. Make sure that the machine is off, then run `kubectl quorate confirm-stopped n202 --boot-id boot-1`. Once the stop is proven, the group starts on n208."
   ReadyToFailOver: FALSE NoMargin — The group would lose quorum if n208 or n214 failed.
 votes:
   n202: "missing, IMPOSSIBLE NodeSilent — Node n202 is unreachable from the group's other nodes. Its boot ID is boot-1."

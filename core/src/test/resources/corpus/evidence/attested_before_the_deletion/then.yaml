@@ -10,12 +10,12 @@ active: "n202, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals).
+  Ready: FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Node n202 was declared down at 2026-11-23T11:59:00Z.
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
-  Active: UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals).
+  Active: UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). Node n202 was declared down at 2026-11-23T11:59:00Z.
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
   Suspended: FALSE Quorate
-  Stalled: FALSE NoPersonNeeded — Fencing of n202 is in progress (see NodeFence fence-n202). No action is needed.
+  Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: FALSE NoMargin — The group would lose quorum if n208 or n214 failed.
 votes:
   n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."

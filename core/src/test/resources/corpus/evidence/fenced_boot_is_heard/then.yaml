@@ -9,8 +9,8 @@ conditions:
   Active: FALSE Stopping — db-0 on n202 is being stopped.
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (online).
   Suspended: FALSE Quorate
-  Stalled: FALSE NoPersonNeeded — Fencing of n202 is in progress (see NodeFence fence-n202). No action is needed.
-  ReadyToFailOver: FALSE NotActive
+  Stalled: FALSE NoPersonNeeded
+  ReadyToFailOver: FALSE NotActive — The group starts next on n208.
 votes:
   n202: "counted, IMPOSSIBLE Fenced — Node n202 has a fence for its current boot (fence-n202). It becomes eligible again after a reboot."
   n208: "counted, READY Eligible"

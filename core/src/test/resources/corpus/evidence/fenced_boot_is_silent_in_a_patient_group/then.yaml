@@ -10,13 +10,13 @@ active: "nowhere, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE EvidenceMissing — db-0 may still be running on n202 (not Ready, within the grace period). The group does not start again until the stop is proven; the next owner is n208. Fencing of n202 is in progress (see NodeFence fence-n202). No action is needed."
+  Ready: "FALSE EvidenceMissing — db-0 may still be running on n202 (not Ready, within the grace period). Node n202 was declared down at 2026-11-23T11:59:00Z. Fencing of n202 is in progress (see NodeFence fence-n202). Once the stop is proven, the group starts on n208. No action is needed."
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (not Ready, within the grace period)."
-  Active: "FALSE EvidenceMissing — db-0 may still be running on n202 (not Ready, within the grace period). The group does not start again until the stop is proven; the next owner is n208. Fencing of n202 is in progress (see NodeFence fence-n202). No action is needed."
+  Active: "FALSE EvidenceMissing — db-0 may still be running on n202 (not Ready, within the grace period). Node n202 was declared down at 2026-11-23T11:59:00Z. Fencing of n202 is in progress (see NodeFence fence-n202). Once the stop is proven, the group starts on n208. No action is needed."
   Exclusive: "FALSE EvidenceMissing — db-0 may still be running on n202 (not Ready, within the grace period)."
   Suspended: FALSE Quorate
-  Stalled: FALSE NoPersonNeeded — Fencing of n202 is in progress (see NodeFence fence-n202). No action is needed.
-  ReadyToFailOver: FALSE NotActive
+  Stalled: FALSE NoPersonNeeded
+  ReadyToFailOver: FALSE NotActive — The group starts next on n208.
 votes:
   n202: "missing, IMPOSSIBLE NotReady — Node n202 is not Ready, but its grace period has not expired yet. Its boot ID is boot-1."
   n208: "counted, READY Eligible"

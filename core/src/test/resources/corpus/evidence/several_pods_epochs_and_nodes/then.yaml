@@ -12,13 +12,13 @@ active: "nowhere, epoch 3"
 resources:
   - "main: db-a InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-a may still be running on n202 (no heartbeats). db-b may still be running on n202 (no heartbeats). db-c may still be running on n208 (no heartbeats). Power off n208. Make sure that the machine is off, then run `kubectl taint node n208 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n208 --boot-id boot-1`."
+  Ready: "FALSE FenceNeeded — db-a may still be running on n202 (no heartbeats). db-b may still be running on n202 (no heartbeats). db-c may still be running on n208 (no heartbeats). Node n202 was declared down at 2026-11-23T11:59:00Z. Node n208 was declared down at 2026-11-23T11:59:00Z. Power off n208. Make sure that the machine is off, then run `kubectl taint node n208 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n208 --boot-id boot-1`. Once the stop is proven, the group starts on n214."
   Quorate: "TRUE Majority — The group has 3 of 5 owners online and needs 3. Missing: n202 (no heartbeats), n208 (no heartbeats)."
-  Active: FALSE EvidenceMissing — db-a may still be running on n202 (no heartbeats). db-b may still be running on n202 (no heartbeats). db-c may still be running on n208 (no heartbeats). The group does not start again until the stop is proven; the next owner is n214.
+  Active: "FALSE EvidenceMissing — db-a may still be running on n202 (no heartbeats). db-b may still be running on n202 (no heartbeats). db-c may still be running on n208 (no heartbeats). Node n202 was declared down at 2026-11-23T11:59:00Z. Node n208 was declared down at 2026-11-23T11:59:00Z. Once the stop is proven, the group starts on n214."
   Exclusive: FALSE EvidenceMissing — db-a may still be running on n202 (no heartbeats). db-b may still be running on n202 (no heartbeats). db-c may still be running on n208 (no heartbeats).
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-a may still be running on n202 (no heartbeats). db-b may still be running on n202 (no heartbeats). db-c may still be running on n208 (no heartbeats). Power off n208. Make sure that the machine is off, then run `kubectl taint node n208 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n208 --boot-id boot-1`."
-  ReadyToFailOver: FALSE NotActive
+  Stalled: "TRUE FenceNeeded — db-a may still be running on n202 (no heartbeats). db-b may still be running on n202 (no heartbeats). db-c may still be running on n208 (no heartbeats). Node n202 was declared down at 2026-11-23T11:59:00Z. Node n208 was declared down at 2026-11-23T11:59:00Z. Power off n208. Make sure that the machine is off, then run `kubectl taint node n208 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n208 --boot-id boot-1`. Once the stop is proven, the group starts on n214."
+  ReadyToFailOver: FALSE NotActive — The group starts next on n214.
 votes:
   n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n208: "missing, IMPOSSIBLE NodeSilent — Node n208 sends no heartbeats (Lease renewals). Its boot ID is boot-1."

@@ -10,7 +10,7 @@ conditions:
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (online).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n202.
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, READY Eligible"

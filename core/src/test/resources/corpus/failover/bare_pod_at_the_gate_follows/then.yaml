@@ -8,9 +8,9 @@ active: "n202, epoch 1"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals).
+  Ready: FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Node n202 was declared down at 2026-11-23T11:59:00Z.
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
-  Active: FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals).
+  Active: FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Node n202 was declared down at 2026-11-23T11:59:00Z.
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded

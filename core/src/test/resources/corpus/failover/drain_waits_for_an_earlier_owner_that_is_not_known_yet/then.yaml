@@ -10,7 +10,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n214.
 votes:
   n202: "counted, IMPOSSIBLE Cordoned — Node n202 is cordoned: it counts toward quorum, but the group does not start there."
   n208: "missing, IMPOSSIBLE Unproven — Node n208 has not sent a heartbeat (Lease renewal) since the operator began watching. Its boot ID is boot-1."

@@ -16,7 +16,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n214.
 votes:
   n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n208: "counted, READY Flapping — Node n208 has failed 3 times since 2026-11-23T11:20:00Z, so other owners are preferred until 2026-11-23T12:04:00Z."

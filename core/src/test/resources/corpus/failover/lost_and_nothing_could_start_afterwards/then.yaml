@@ -6,7 +6,7 @@ resources:
 conditions:
   Ready: FALSE InvalidWorkload — StatefulSet db has 2 replicas. set 1
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
-  Active: UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). StatefulSet db has 2 replicas. set 1
+  Active: UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). Node n202 was declared down at 2026-11-23T11:59:00Z. StatefulSet db has 2 replicas. set 1
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
   Suspended: FALSE Quorate
   Stalled: TRUE InvalidWorkload — StatefulSet db has 2 replicas. set 1

@@ -5,9 +5,9 @@ active: "nowhere, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
+  Ready: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats). Node n202 was declared down at 2026-11-23T11:59:00Z.
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
-  Active: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
+  Active: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats). Node n202 was declared down at 2026-11-23T11:59:00Z.
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded

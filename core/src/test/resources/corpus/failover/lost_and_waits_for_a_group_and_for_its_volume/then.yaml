@@ -6,7 +6,7 @@ resources:
 conditions:
   Ready: "FALSE NoEligibleOwner — Node n202 has failed, and the group cannot start elsewhere. No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. The group's pods cannot be scheduled on n208 (volume disk cannot be reached from there). The group's pods cannot be scheduled on n214 (volume disk cannot be reached from there)."
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
-  Active: UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. The group's pods cannot be scheduled on n208 (volume disk cannot be reached from there). The group's pods cannot be scheduled on n214 (volume disk cannot be reached from there).
+  Active: UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). Node n202 was declared down at 2026-11-23T11:59:00Z. No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. The group's pods cannot be scheduled on n208 (volume disk cannot be reached from there). The group's pods cannot be scheduled on n214 (volume disk cannot be reached from there).
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
   Suspended: FALSE Quorate
   Stalled: "TRUE NoEligibleOwner — Node n202 has failed, and the group cannot start elsewhere. No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. The group's pods cannot be scheduled on n208 (volume disk cannot be reached from there). The group's pods cannot be scheduled on n214 (volume disk cannot be reached from there)."

@@ -4,9 +4,9 @@ active: "n202, epoch 1"
 resources:
   - "main: db-0 Starting"
 conditions:
-  Ready: "FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals). No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. The group's pods cannot be scheduled on n208 (taint a=b:NoSchedule is not tolerated). Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+  Ready: "FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Node n202 was declared down at 2026-11-23T11:59:00Z. No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. The group's pods cannot be scheduled on n208 (taint a=b:NoSchedule is not tolerated). Node n214 is cordoned: it counts toward quorum, but the group does not start there."
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
-  Active: "UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. The group's pods cannot be scheduled on n208 (taint a=b:NoSchedule is not tolerated). Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+  Active: "UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). Node n202 was declared down at 2026-11-23T11:59:00Z. No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. The group's pods cannot be scheduled on n208 (taint a=b:NoSchedule is not tolerated). Node n214 is cordoned: it counts toward quorum, but the group does not start there."
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded

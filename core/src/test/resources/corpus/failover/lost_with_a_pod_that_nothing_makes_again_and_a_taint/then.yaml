@@ -6,7 +6,7 @@ resources:
 conditions:
   Ready: "FALSE NoController — Node n202 has failed, and the group cannot start elsewhere. No controller would recreate the pod. Run it under a StatefulSet, Deployment or Job."
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
-  Active: "UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). No controller would recreate the pod. Run it under a StatefulSet, Deployment or Job."
+  Active: "UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). Node n202 was declared down at 2026-11-23T11:59:00Z. No controller would recreate the pod. Run it under a StatefulSet, Deployment or Job."
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
   Suspended: FALSE Quorate
   Stalled: "TRUE NoController — Node n202 has failed, and the group cannot start elsewhere. No controller would recreate the pod. Run it under a StatefulSet, Deployment or Job."

@@ -4,9 +4,9 @@ active: "n202, epoch 1"
 resources:
   - "main: db-0 Waiting"
 conditions:
-  Ready: "FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals). No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 is excluded: the failover policy is Never, so the group waits for n202. Node n214 is excluded: the failover policy is Never, so the group waits for n202."
+  Ready: "FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Node n202 was declared down at 2026-11-23T11:59:00Z. No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 is excluded: the failover policy is Never, so the group waits for n202. Node n214 is excluded: the failover policy is Never, so the group waits for n202."
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
-  Active: "FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals). No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 is excluded: the failover policy is Never, so the group waits for n202. Node n214 is excluded: the failover policy is Never, so the group waits for n202."
+  Active: "FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Node n202 was declared down at 2026-11-23T11:59:00Z. No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 is excluded: the failover policy is Never, so the group waits for n202. Node n214 is excluded: the failover policy is Never, so the group waits for n202."
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded

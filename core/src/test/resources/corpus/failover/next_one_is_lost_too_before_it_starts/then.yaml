@@ -11,9 +11,9 @@ active: "n208, epoch 2"
 resources:
   - "main: db-0 Starting"
 conditions:
-  Ready: FALSE NodeSilent — Node n208 sends no heartbeats (Lease renewals).
+  Ready: FALSE NodeSilent — Node n208 sends no heartbeats (Lease renewals). Node n208 was declared down at 2026-11-23T11:59:00Z.
   Quorate: "TRUE AtLeastOne — The group has 1 of 3 owners online and needs 1. Missing: n202 (no heartbeats), n208 (no heartbeats)."
-  Active: UNKNOWN NodeSilent — Node n208 sends no heartbeats (Lease renewals).
+  Active: UNKNOWN NodeSilent — Node n208 sends no heartbeats (Lease renewals). Node n208 was declared down at 2026-11-23T11:59:00Z.
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded

@@ -6,7 +6,7 @@ resources:
 conditions:
   Ready: "FALSE AllOwnersAvoided — The group has failed on every online owner. It did not start successfully on n202. It did not start successfully on n208. Check the pod's logs and events, and fix the cause. Then create a Relocation with spec.to to start on a node immediately."
   Quorate: TRUE Majority — The group has 3 of 3 votes and needs 2 (the control plane votes as a witness).
-  Active: FALSE Starting — db-0 is starting on n202 (ErrImagePull).
+  Active: FALSE Starting — Failing over from n208 to n202 under epoch 3 because a pod did not become ready in time on n208 (StartTimeout). db-0 is starting on n202 (ErrImagePull).
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: "TRUE AllOwnersAvoided — The group has failed on every online owner. It did not start successfully on n202. It did not start successfully on n208. Check the pod's logs and events, and fix the cause. Then create a Relocation with spec.to to start on a node immediately."

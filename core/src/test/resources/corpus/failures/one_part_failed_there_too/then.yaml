@@ -7,7 +7,7 @@ resources:
 conditions:
   Ready: "FALSE AllOwnersAvoided — The group has failed on every online owner. It did not start successfully on n202. It did not start successfully on n208. Check the pod's logs and events, and fix the cause. Then create a Relocation with spec.to to start on a node immediately."
   Quorate: TRUE Majority — The group has 3 of 3 votes and needs 2 (the control plane votes as a witness).
-  Active: "FALSE Starting — exporter-0 is starting on n202 (ErrImagePull). The group is not moved. The group failed on n208 and left it at 2026-11-23T11:49:00Z. While another owner is available, it does not try n208 again before 2026-11-23T12:49:00Z."
+  Active: "FALSE Starting — Failing over from n208 to n202 under epoch 2 because a pod did not become ready in time on n208 (StartTimeout). exporter-0 is starting on n202 (ErrImagePull). The group is not moved. The group failed on n208 and left it at 2026-11-23T11:49:00Z. While another owner is available, it does not try n208 again before 2026-11-23T12:49:00Z."
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: "TRUE AllOwnersAvoided — The group has failed on every online owner. It did not start successfully on n202. It did not start successfully on n208. Check the pod's logs and events, and fix the cause. Then create a Relocation with spec.to to start on a node immediately."

@@ -10,7 +10,7 @@ conditions:
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (online).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n208.
 votes:
   n202: "counted, IMPOSSIBLE NodeSilent — Node n202 has missed heartbeats, but its grace period has not expired yet. Its boot ID is boot-1."
   n208: "counted, READY Eligible"

@@ -5,13 +5,13 @@ active: "nowhere, epoch 1"
 resources:
   - "main: db-0 Stopping"
 conditions:
-  Ready: FALSE EvidenceMissing — db-0 may still be running on n202 (online). The group does not start again until the stop is proven; the next owner is n208.
+  Ready: "FALSE EvidenceMissing — db-0 may still be running on n202 (online). Once the stop is proven, the group starts on n208. No action is needed."
   Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
-  Active: FALSE EvidenceMissing — db-0 may still be running on n202 (online). The group does not start again until the stop is proven; the next owner is n208.
+  Active: "FALSE EvidenceMissing — db-0 may still be running on n202 (online). Once the stop is proven, the group starts on n208. No action is needed."
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (online).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n208.
 votes:
   n202: "counted, IMPOSSIBLE Fenced — Node n202 has a fence for its current boot (boot-1). It becomes eligible again after a reboot."
   n208: "counted, READY Eligible"

@@ -18,7 +18,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n208.
 votes:
   n202: "counted, IMPOSSIBLE Fenced — Node n202 has a fence for its current boot (fence-n202). It becomes eligible again after a reboot."
   n208: "counted, READY Eligible"

@@ -11,9 +11,9 @@ active: "n202, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals).
+  Ready: FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Node n202 was declared down at 2026-11-23T11:59:00Z.
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
-  Active: UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals).
+  Active: UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). Node n202 was declared down at 2026-11-23T11:59:00Z.
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded

@@ -4,9 +4,9 @@ active: "n202, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals). The instance keeps running until heartbeats of the other owners show that only n202 has failed. No action is needed.
+  Ready: FALSE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Node n202 was declared down at 2026-11-23T11:59:00Z. The instance keeps running until heartbeats of the other owners show that only n202 has failed. No action is needed.
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
-  Active: UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). The instance keeps running until heartbeats of the other owners show that only n202 has failed. No action is needed.
+  Active: UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). Node n202 was declared down at 2026-11-23T11:59:00Z. The instance keeps running until heartbeats of the other owners show that only n202 has failed. No action is needed.
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded

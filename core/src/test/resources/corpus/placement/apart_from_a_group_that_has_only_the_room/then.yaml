@@ -16,7 +16,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n208.
 votes:
   n202: "counted, IMPOSSIBLE GroupIsThere — Node n202 is excluded: the group must not share a node with shop/replica, which has reserved capacity there."
   n208: "counted, READY Eligible"

@@ -10,7 +10,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: "TRUE Contradiction — The group can never start because its constraints form a cycle: shop/orders-db waits for shop/ledger waits for shop/orders-db. Remove one of these constraints from spec.constraints."
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n202.
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, READY Eligible"

@@ -20,7 +20,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n208.
 votes:
   n202: "counted, DELAYED Avoided — Node n202 is avoided until 2026-11-23T12:04:00Z (Unschedulable)."
   n208: "counted, READY Eligible"

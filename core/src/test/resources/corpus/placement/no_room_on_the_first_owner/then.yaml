@@ -16,7 +16,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n208.
 votes:
   n202: "counted, DELAYED NoRoom — Node n202 has too little memory: the group requests 4, and the node has 3 free."
   n208: "counted, READY Eligible"

@@ -16,7 +16,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n214.
 votes:
   n202: "counted, IMPOSSIBLE NotWithGroup — Node n202 is excluded: the group must run on the same node as shop/cache, which is on n214."
   n208: "counted, IMPOSSIBLE NotWithGroup — Node n208 is excluded: the group must run on the same node as shop/cache, which is on n214."

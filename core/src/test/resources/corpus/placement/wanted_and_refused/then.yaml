@@ -10,7 +10,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: "TRUE Contradiction — The group must run on the same node as shop/cache, but shop/cache must not share a node with shop/orders-db. Remove one of these constraints from spec.constraints."
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n208.
 votes:
   n202: "counted, IMPOSSIBLE NotWithGroup — Node n202 is excluded: the group must run on the same node as shop/cache, which is on n208."
   n208: "counted, READY Eligible"

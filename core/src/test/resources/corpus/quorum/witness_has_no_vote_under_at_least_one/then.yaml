@@ -12,7 +12,7 @@ resources:
 conditions:
   Ready: "FALSE VotesMissing — The group has 0 of 2 owners online and needs 1. Missing: n202 (no heartbeats), n208 (no heartbeats)."
   Quorate: "FALSE VotesMissing — The group has 0 of 2 owners online and needs 1. Missing: n202 (no heartbeats), n208 (no heartbeats)."
-  Active: UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals).
+  Active: UNKNOWN NodeSilent — Node n202 sends no heartbeats (Lease renewals). Node n202 was declared down at 2026-11-23T11:59:00Z.
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
   Suspended: "FALSE StopNotProven — db-0 on n202 may still be running. Quorum is lost, but the stop is not proven yet."
   Stalled: FALSE NoPersonNeeded

@@ -4,13 +4,13 @@ active: "nowhere, epoch 2"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (online). db-0 may still be running on n208 (online). The Pod object was removed without proof that the pod stopped; its finalizer may have been removed by hand. Power off n202. Make sure that the machine is off, then run `kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (online). db-0 may still be running on n208 (online). The Pod object was removed without proof that the pod stopped; its finalizer may have been removed by hand. Power off n202. Make sure that the machine is off, then run `kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n202 --boot-id boot-1`. Once the stop is proven, the group starts on n202."
   Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
-  Active: FALSE EvidenceMissing — db-0 may still be running on n202 (online). db-0 may still be running on n208 (online). The group does not start again until the stop is proven; the next owner is n202.
+  Active: "FALSE EvidenceMissing — db-0 may still be running on n202 (online). db-0 may still be running on n208 (online). Once the stop is proven, the group starts on n202."
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (online). db-0 may still be running on n208 (online).
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (online). db-0 may still be running on n208 (online). The Pod object was removed without proof that the pod stopped; its finalizer may have been removed by hand. Power off n202. Make sure that the machine is off, then run `kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
-  ReadyToFailOver: FALSE NotActive
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (online). db-0 may still be running on n208 (online). The Pod object was removed without proof that the pod stopped; its finalizer may have been removed by hand. Power off n202. Make sure that the machine is off, then run `kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n202 --boot-id boot-1`. Once the stop is proven, the group starts on n202."
+  ReadyToFailOver: FALSE NotActive — The group starts next on n202.
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, READY Eligible"

@@ -16,11 +16,11 @@ resources:
 conditions:
   Ready: "FALSE Contradiction — Several instances may be running, and Quorate cannot tell which one is right: db-0 on n208, exporter-0 on n208. Stop all but one with `kubectl -n shop delete pod NAME`."
   Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
-  Active: FALSE EvidenceMissing — db-0 may still be running on n208 (online). exporter-0 may still be running on n208 (online). The group does not start again until the stop is proven; the next owner is n202.
+  Active: "FALSE EvidenceMissing — db-0 may still be running on n208 (online). exporter-0 may still be running on n208 (online). Once the stop is proven, the group starts on n202."
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n208 (online). exporter-0 may still be running on n208 (online).
   Suspended: FALSE Quorate
   Stalled: "TRUE Contradiction — Several instances may be running, and Quorate cannot tell which one is right: db-0 on n208, exporter-0 on n208. Stop all but one with `kubectl -n shop delete pod NAME`."
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n202.
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, READY Eligible"

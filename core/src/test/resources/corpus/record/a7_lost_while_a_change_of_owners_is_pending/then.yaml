@@ -17,7 +17,7 @@ conditions:
   Exclusive: FALSE EvidenceMissing — db-0 on n202 may be running without an entry in the group's record.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n202.
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, READY Eligible"

@@ -1,5 +1,5 @@
 steps:
-  - write group record: "Located: The group's record now has the current node and boot of db-0 on n208."
+  - write group record: "Misplaced: db-0 was scheduled on n208 although Quorate had pinned it to n202. Check for a policy or webhook that rewrites spec.affinity.nodeAffinity, and for a scheduler that ignores matchFields."
     epoch: 1
     owners: "n202, n208, n214"
     claim: held n202 in boot-1 because FirstEligibleOwner

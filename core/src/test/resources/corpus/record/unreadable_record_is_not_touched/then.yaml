@@ -9,7 +9,7 @@ conditions:
   Exclusive: "UNKNOWN RecordUnreadable — ConfigMap shop/quorate-group-orders-db: schema is 2, this version reads 1; upgrade the operator"
   Suspended: "UNKNOWN RecordUnreadable — ConfigMap shop/quorate-group-orders-db: schema is 2, this version reads 1; upgrade the operator"
   Stalled: "TRUE RecordUnreadable — ConfigMap shop/quorate-group-orders-db: schema is 2, this version reads 1; upgrade the operator"
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n202.
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, READY Eligible"

@@ -7,7 +7,7 @@ resources:
 conditions:
   Ready: TRUE Active — The group is active on n202 under epoch 1.
   Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
-  Active: TRUE InstancesReady — db-0 are ready on n202.
+  Active: TRUE InstancesReady — db-0 is ready on n202.
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded

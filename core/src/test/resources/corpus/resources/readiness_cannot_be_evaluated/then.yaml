@@ -15,7 +15,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: "TRUE InvalidExpression — spec.resources[data].readiness.expression cannot be evaluated: undeclared reference to 'objekt' (in container '') at character 1; correct it: what comes after data waits"
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n202.
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, READY Eligible"

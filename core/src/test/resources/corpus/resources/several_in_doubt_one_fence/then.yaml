@@ -6,13 +6,13 @@ resources:
   - "db: db-0 InDoubt"
   - "exporter: exporter-0 InDoubt"
 conditions:
-  Ready: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats). exporter-0 may still be running on n202 (no heartbeats). The group does not start again until the stop is proven; the next owner is n208.
+  Ready: "FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats). exporter-0 may still be running on n202 (no heartbeats). Node n202 was declared down at 2026-11-23T11:59:00Z. Once the stop is proven, the group starts on n208. No action is needed."
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
-  Active: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats). exporter-0 may still be running on n202 (no heartbeats). The group does not start again until the stop is proven; the next owner is n208.
+  Active: "FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats). exporter-0 may still be running on n202 (no heartbeats). Node n202 was declared down at 2026-11-23T11:59:00Z. Once the stop is proven, the group starts on n208. No action is needed."
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats). exporter-0 may still be running on n202 (no heartbeats).
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n208.
 votes:
   n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n208: "counted, READY Eligible"

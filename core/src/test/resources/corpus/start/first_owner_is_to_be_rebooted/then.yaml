@@ -16,7 +16,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n208.
 votes:
   n202: "counted, IMPOSSIBLE Remediation — Node n202 is about to be rebooted or powered off by SelfNodeRemediation medik8s/n202-x7k2p. It becomes eligible again once that object is deleted."
   n208: "counted, READY Eligible"

@@ -18,7 +18,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: FALSE NotActive
+  ReadyToFailOver: FALSE NotActive — The group starts next on n214.
 votes:
   n208: "missing, IMPOSSIBLE Unproven — Node n208 has not sent a heartbeat (Lease renewal) since the operator began watching. Its boot ID is boot-1."
   n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."

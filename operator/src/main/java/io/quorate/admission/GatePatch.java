@@ -19,13 +19,14 @@ final class GatePatch {
     private GatePatch() {}
 
     /**
-     * Returns the patch. It is empty for a pod that sets {@code nodeName}, which the chart's validating policies
+     * Returns the patch. It is empty for a pod that sets {@code nodeName} and is no copy, which the chart's validating policies
      * reject.
      */
     static ArrayNode of(NewPod pod) {
         var patch = JsonNodeFactory.instance.arrayNode();
         var spec = pod.spec();
-        if (spec.nodeName().isEmpty()) {
+        if (spec.nodeName().isEmpty() || pod.isCopy()) {
+            CopyPatch.addTo(patch, pod);
             addGate(spec.schedulingGates(), patch);
             addTolerations(spec.tolerations(), patch);
         }

@@ -1,5 +1,7 @@
 package io.quorate.admission;
 
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.quorate.api.v1alpha1.Names;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -8,14 +10,28 @@ import java.util.Objects;
  * The fields of a new pod that {@link GatePatch} and {@link VotesPatch} read. An absent field is read as empty, and an
  * absent {@code os} as Linux. The component names are the JSON keys of a Pod.
  */
-record NewPod(Spec spec) {
+record NewPod(Metadata metadata, Spec spec) {
 
     NewPod {
+        metadata = Objects.requireNonNullElse(metadata, new Metadata(null, null));
         Objects.requireNonNull(spec, "The field request.object.spec is missing");
     }
 
+    /** Returns whether this is the copy of a pod that Quorate had admitted, for example from a backup. */
+    boolean isCopy() {
+        return metadata.annotations().containsKey(Names.EPOCH);
+    }
+
+    record Metadata(List<String> finalizers, Map<String, String> annotations) {
+        Metadata {
+            finalizers = orEmpty(finalizers);
+            annotations = Objects.requireNonNullElse(annotations, Map.of());
+        }
+    }
+
     record Spec(String nodeName, List<Named> schedulingGates, List<Toleration> tolerations, List<Named> volumes,
-            List<Container> containers, String runtimeClassName, Named os, Map<String, String> nodeSelector) {
+            List<Container> containers, String runtimeClassName, Named os, Map<String, String> nodeSelector,
+            Affinity affinity) {
 
         Spec {
             nodeName = Objects.requireNonNullElse(nodeName, "");

@@ -7,9 +7,11 @@ import io.quorate.core.Plan;
 import io.quorate.core.Planner;
 import io.quorate.core.report.Report;
 import io.quorate.core.step.Change;
+import io.quorate.core.step.FailedSteps;
 import io.quorate.core.step.Step;
 import io.quorate.observe.Observation;
 import io.quorate.observe.Observer;
+import io.quorate.observe.OptionalReads;
 import io.quorate.port.cache.CachingApi;
 import io.quorate.port.cache.ReadMode;
 import io.quorate.port.cache.ReconcileCache;
@@ -61,6 +63,15 @@ public final class GroupEvaluator {
 
         /** Returns the mode in which the observation was read. */
         public ReadMode mode() { return api.mode(); }
+    }
+
+    /** The errors that an evaluation works around. */
+    public record Tolerance(OptionalReads reads, FailedSteps steps) {
+
+        /** Returns a tolerance under which every error is thrown. */
+        public static Tolerance none() {
+            return new Tolerance(new OptionalReads(false), FailedSteps.NONE);
+        }
     }
 
     /** Determines how a group is read once its requeue time has come. */
@@ -117,14 +128,14 @@ public final class GroupEvaluator {
     }
 
     /** Computes the group's next plan; call it inside {@link #reconcile}. Empty if the group is deleted or cannot be decoded. */
-    public Optional<Decision> evaluate(String namespace, String name) {
+    public Optional<Decision> evaluate(String namespace, String name, Tolerance tolerance) {
         var group = tracked(namespace, name);
         if (group.cache.mode().isCached()) {
             group.cache.beginCachedPass();
             var overdue = group.requeue == Requeue.WAITING && isDue(group);
             var cached = overdue || reads.isNewGroup(namespace, name)
                     ? Optional.<Decision>empty()
-                    : evaluateCached(group, namespace, name);
+                    : evaluateCached(group, namespace, name, tolerance);
             if (cached.isPresent()) {
                 return cached;
             }
@@ -139,22 +150,22 @@ public final class GroupEvaluator {
             acquirePermit(group);
             group.cache.beginLive();
         }
-        return evaluateLive(group, namespace, name);
+        return evaluateLive(group, namespace, name, tolerance);
     }
 
     /** Returns a plan from the informer caches, or empty if the group needs a live pass. */
-    private Optional<Decision> evaluateCached(TrackedGroup group, String namespace, String name) {
+    private Optional<Decision> evaluateCached(TrackedGroup group, String namespace, String name, Tolerance tolerance) {
         var due = isDue(group);
         if (due) {
             group.cache.resync(group.requeue == Requeue.PERIODIC ? RESYNC_INTERVAL : Duration.ZERO);
         }
-        var decision = decide(reads.api(group.cache), namespace, name).filter(this::isSafeOnStaleData);
+        var decision = decide(reads.api(group.cache), namespace, name, tolerance).filter(this::isSafeOnStaleData);
         decision.ifPresent(d -> scheduleRequeue(group, d.plan(), due ? nextResync() : group.requeueAt));
         return decision;
     }
 
-    private Optional<Decision> evaluateLive(TrackedGroup group, String namespace, String name) {
-        var decision = decide(reads.api(group.cache), namespace, name);
+    private Optional<Decision> evaluateLive(TrackedGroup group, String namespace, String name, Tolerance tolerance) {
+        var decision = decide(reads.api(group.cache), namespace, name, tolerance);
         if (decision.isEmpty()) {
             forget(namespace, name);
         }
@@ -165,9 +176,10 @@ public final class GroupEvaluator {
         return decision;
     }
 
-    private Optional<Decision> decide(CachingApi api, String namespace, String name) {
-        return observer.observe(api, namespace, name).map(
-                observation -> new Decision(observation, PLAN_TIMER.record(() -> Planner.plan(observation.state())),
+    private Optional<Decision> decide(CachingApi api, String namespace, String name, Tolerance tolerance) {
+        return observer.observe(api, namespace, name, tolerance.reads()).map(
+                observation -> new Decision(observation,
+                        PLAN_TIMER.record(() -> Planner.plan(observation.state(), tolerance.steps())),
                         api));
     }
 

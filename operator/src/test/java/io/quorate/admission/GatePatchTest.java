@@ -45,6 +45,28 @@ class GatePatchTest {
         assertThat(patched(once)).as("the patch is idempotent").isEqualTo(once);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            [{matchFields: [PIN]}]                                     | {}
+            [{matchExpressions: [{key: a}], matchFields: [PIN]}]       | {REQUIRED: {nodeSelectorTerms: [{matchExpressions: [{key: a}], matchFields: []}]}}
+            [{matchFields: [{key: metadata.name, operator: NotIn}, PIN]}] | {REQUIRED: {nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: NotIn}]}]}}
+            """)
+    void copy_of_an_admitted_pod_loses_only_what_quorate_and_the_scheduler_had_set(String terms, String nodeAffinity)
+            throws IOException {
+        var required = "requiredDuringSchedulingIgnoredDuringExecution";
+        var copy = patched(read("""
+                metadata:
+                  finalizers: [example.com/other, quorate.io/stop-proof]
+                  annotations: {team: a, quorate.io/epoch: '3', quorate.io/group-uid: g, quorate.io/record-uid: r}
+                spec: {nodeName: w1, affinity: {nodeAffinity: {%s: {nodeSelectorTerms: %s}}}}
+                """.formatted(required, terms.replace("PIN", "{key: metadata.name, operator: In, values: [w1]}"))));
+
+        assertThat(copy.get("metadata")).isEqualTo(read("{finalizers: [example.com/other], annotations: {team: a}}"));
+        assertThat(copy.at("/spec/affinity/nodeAffinity")).isEqualTo(read(nodeAffinity.replace("REQUIRED", required)));
+        assertThat(copy.at("/spec/nodeName").isMissingNode()).isTrue();
+        assertThat(copy.at("/spec/schedulingGates")).isEqualTo(read("[GATE]"));
+    }
+
     @Test
     void pod_with_a_node_name_is_not_changed() throws IOException {
         var pod = pod("{nodeName: worker-1, tolerations: [{operator: Exists}]}");

@@ -87,7 +87,8 @@ class GroupEvaluatorTest {
     }
 
     private Optional<GroupEvaluator.Decision> evaluate() {
-        return evaluator.reconcile("shop", "db", () -> evaluator.evaluate("shop", "db"));
+        return evaluator.reconcile("shop", "db",
+                () -> evaluator.evaluate("shop", "db", GroupEvaluator.Tolerance.none()));
     }
 
     /** Applies steps until none is left, and then writes the status. */

@@ -43,6 +43,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * What an API server does with preconditions, finalizers, deletions and gates. What is stored is never changed, only
@@ -352,6 +353,15 @@ final class ApiServer implements Api, FencingApi {
 
     @Override
     public void create(Event event) {}
+
+    @Override
+    public void updateDryRun(Pod pod) {}
+
+    @Override
+    public <T extends HasMetadata> Optional<T> untrimmed(Class<T> kind, String namespace, String name) {
+        return Stream.<HasMetadata>of(pods.get(name), statefulSets.get(name), deployments.get(name))
+                .filter(kind::isInstance).map(kind::cast).findFirst();
+    }
 
     @Override
     public Pod createDryRun(Pod pod) {

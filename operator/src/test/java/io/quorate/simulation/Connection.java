@@ -3,6 +3,7 @@ package io.quorate.simulation;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -186,6 +187,14 @@ final class Connection implements Api, FencingApi {
 
     @Override
     public void create(Event event) { server.create(event); }
+
+    @Override
+    public void updateDryRun(Pod pod) { read("updateDryRun", () -> pod); }
+
+    @Override
+    public <T extends HasMetadata> Optional<T> untrimmed(Class<T> kind, String namespace, String name) {
+        return read("untrimmed", () -> server.untrimmed(kind, namespace, name));
+    }
 
     @Override
     public Pod createDryRun(Pod pod) { return read("createDryRun", () -> server.createDryRun(pod)); }

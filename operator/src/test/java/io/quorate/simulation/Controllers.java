@@ -35,6 +35,10 @@ final class Controllers {
 
         int cpus() { return cpu.isEmpty() ? 0 : Integer.parseInt(cpu); }
 
+        Map<String, Quantity> requests() {
+            return cpu.isEmpty() ? Map.of() : Map.of("cpu", new Quantity(cpu));
+        }
+
         Map<String, String> labels() {
             return resource.equals("main")
                     ? Map.of(Names.GROUP_LABEL, group)
@@ -89,13 +93,13 @@ final class Controllers {
         if (revision != null) {
             labels.put(REVISION, revision);
         }
-        var asks = template.cpu().isEmpty() ? Map.<String, Quantity>of() : Map.of("cpu", new Quantity(template.cpu()));
         return new PodBuilder().withNewMetadata().withNamespace(World.NAMESPACE).withName(name)
                 .withUid(server.newUid(owner)).withLabels(labels)
                 .withOwnerReferences(new OwnerReferenceBuilder().withApiVersion("apps/v1").withKind(kind)
                         .withName(owner).withController(true)
                         .build())
-                .endMetadata().withNewSpec().addNewContainer().withName("db").withNewResources().withRequests(asks)
+                .endMetadata().withNewSpec().addNewContainer().withName("db").withNewResources()
+                .withRequests(template.requests())
                 .endResources()
                 .withVolumeMounts(server.waiting
                         ? List.of(new VolumeMountBuilder().withName(AGENT.getName()).build())

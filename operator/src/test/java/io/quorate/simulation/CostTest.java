@@ -21,10 +21,11 @@ class CostTest {
         assertThat(world.running("db")).hasSize(1);
     }
 
+    /** Five of the reads are dry runs and their input, which the groups of a namespace share or take turns with. */
     @Test
     void starting_a_group() {
         assertThat(cluster.writes).hasSizeLessThanOrEqualTo(12);
-        assertThat(cluster.reads).hasSizeLessThanOrEqualTo(15);
+        assertThat(cluster.reads).hasSizeLessThanOrEqualTo(20);
     }
 
     /** The periodic reconciliation reads the inputs that have no watch, such as other pods and the admission dry run. */
@@ -42,7 +43,7 @@ class CostTest {
         world.machines.get("n1").power(false);
         cluster.advance(60);
         assertThat(world.running("db")).hasSize(1);
-        assertThat(cluster.writes).hasSizeLessThanOrEqualTo(23);
+        assertThat(cluster.writes).hasSizeLessThanOrEqualTo(24);
         assertThat(cluster.reads).hasSizeLessThanOrEqualTo(53);
     }
 

@@ -25,5 +25,7 @@ enum Fault {
     /** A node's agent ends, and what runs there goes on: most others have promised never to have it run elsewhere under its epoch. */
     VOTES_FOR_GOOD,
     /** There were agents, and groups run on without. */
-    AGENTS_GONE
+    AGENTS_GONE,
+    /** The node of a group that was ready to fail over lost power. */
+    PROMISED_FAILOVER
 }

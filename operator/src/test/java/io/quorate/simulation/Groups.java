@@ -52,10 +52,11 @@ final class Groups {
 
     private void workload(String name, Controllers.Template template, boolean stateful) {
         world.controllers.templates.put(name, template);
-        var meta = new ObjectMetaBuilder().withNamespace(World.NAMESPACE).withName(name).withGeneration(1L)
-                .withCreationTimestamp(server.now()).build();
+        var meta = new ObjectMetaBuilder().withNamespace(World.NAMESPACE).withName(name).withUid(name)
+                .withGeneration(1L).withCreationTimestamp(server.now()).build();
         var labelled = new PodTemplateSpecBuilder().withNewMetadata().withLabels(template.labels()).endMetadata()
-                .build();
+                .withNewSpec().addNewContainer().withName("db").withNewResources().withRequests(template.requests())
+                .endResources().endContainer().endSpec().build();
         if (stateful) {
             server.statefulSets.put(name, new StatefulSetBuilder().withMetadata(meta).withNewSpec().withReplicas(1)
                     .withTemplate(labelled)
@@ -67,7 +68,7 @@ final class Groups {
             server.replicaSets.put(name, new ReplicaSetBuilder().withMetadata(meta).editMetadata()
                     .addNewOwnerReference().withApiVersion("apps/v1").withKind("Deployment").withName(name)
                     .withController(true)
-                    .endOwnerReference().endMetadata().build());
+                    .endOwnerReference().endMetadata().withNewSpec().withTemplate(labelled).endSpec().build());
         }
     }
 

@@ -1,8 +1,10 @@
 package io.quorate.simulation;
 
+import io.quorate.port.ApiException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** A simulated cluster for scripted scenarios: nodes n1 to n3, a fencing method, one operator, and no random faults. */
@@ -17,6 +19,12 @@ final class HealthyCluster {
     final List<String> writes = new ArrayList<>();
     final SimulatedOperator operator;
 
+    /** Selects the requests that fail: reads by the name of their method, writes by their object. */
+    Predicate<String> failing = _ -> false;
+
+    /** The number of requests that have failed. */
+    int errors;
+
     HealthyCluster() {
         IntStream.rangeClosed(1, 3).forEach(i -> world.buy("n" + i));
         world.power.install();
@@ -29,7 +37,13 @@ final class HealthyCluster {
     private final class RequestRecorder implements Connection.Fate {
 
         @Override
-        public void before(String what) { reads.add(what); }
+        public void before(String what) {
+            reads.add(what);
+            if (failing.test(what)) {
+                errors++;
+                throw new ApiException(500, false, "injected error in " + what, null);
+            }
+        }
 
         @Override
         public void after() {}
@@ -49,7 +63,8 @@ final class HealthyCluster {
     void advance(int seconds) {
         for (var left = seconds; left > 0; left -= TICK_SECONDS) {
             world.pass(TICK_SECONDS, List.of(operator), true);
-            while (reconcileQueued()) {
+            // Bounded, because a fence whose reconciliation fails is queued again at once.
+            for (var passes = 20; passes > 0 && reconcileQueued(); passes--) {
                 operator.informers.deliver(true);
             }
         }
@@ -62,11 +77,7 @@ final class HealthyCluster {
         fences.forEach(operator::fence);
         var groups = world.server.groups.keySet().stream().filter(operator.queue::isDue)
                 .toList();
-        for (var group : groups) {
-            while (operator.goOn(group)) {
-                // Each call plans or takes one step.
-            }
-        }
+        groups.forEach(operator::reconcile);
         return !fences.isEmpty() || !groups.isEmpty();
     }
 }

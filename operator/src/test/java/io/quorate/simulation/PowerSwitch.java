@@ -17,6 +17,7 @@ final class PowerSwitch {
 
     private final World world;
     private final boolean lies;
+    private boolean reliable;
 
     PowerSwitch(World world) {
         this.world = world;
@@ -32,6 +33,11 @@ final class PowerSwitch {
         world.server.methods.put("power", method);
     }
 
+    /** From now on, every Job succeeds and leaves its machine off. */
+    void makeReliable() {
+        reliable = true;
+    }
+
     void pass(boolean prompt) {
         for (var job : List.copyOf(world.server.jobs.values())) {
             if (job.getStatus() == null && (prompt || world.random.nextInt(6) == 0)) {
@@ -43,14 +49,15 @@ final class PowerSwitch {
     private void carryOut(Job job, boolean prompt) {
         var node = told(job, "QUORATE_NODE");
         var machine = world.machines.get(node);
-        var works = world.random.nextInt(5) > 0 && told(job, "QUORATE_BOOT_ID").startsWith(machine.systemUuid + "/");
+        var works = (reliable || world.random.nextInt(5) > 0)
+                && told(job, "QUORATE_BOOT_ID").startsWith(machine.systemUuid + "/");
         if (works && machine.powered && lies && !prompt && world.random.nextBoolean()) {
             machine.fencedInVain = true;
             world.occurred.add(Fault.FALSE_FENCE);
             world.tell(() -> "it is said that the power of " + node + " is cut, and it is not");
         } else if (works) {
             machine.power(false);
-            machine.power(world.random.nextBoolean());
+            machine.power(!reliable && world.random.nextBoolean());
             world.tell(() -> "the power of " + node + " is cut" + (machine.powered ? ", and comes back" : ""));
         }
         world.server.jobs.put(job.getMetadata().getName(), new JobBuilder(job).withNewStatus().addNewCondition()

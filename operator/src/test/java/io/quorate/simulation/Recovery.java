@@ -67,7 +67,11 @@ final class Recovery {
                 () -> "6 (progress): a fence is believed, and the very boot is heard of");
         Judge.hold(quiet == QUIET, () -> "6 (progress): writes without end");
         checkForLostTriggers();
-        moveBehindALateCache();
+        if (world.random.nextBoolean()) {
+            moveBehindALateCache();
+        } else {
+            new FailoverPromise(world, operator, this::round).check();
+        }
     }
 
     /** Whether a node fell silent together with most others. Its groups are triggered only once that silence is believed. */

@@ -7,9 +7,11 @@ import io.quorate.agents.AgentSyncHandler;
 import io.quorate.core.report.Report;
 import io.quorate.core.state.Agents;
 import io.quorate.core.state.Recorded;
+import io.quorate.core.step.FailedSteps;
 import io.quorate.core.step.Step;
 import io.quorate.observe.Observation;
 import io.quorate.observe.Observer;
+import io.quorate.observe.OptionalReads;
 import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.observe.node.BrakeReading;
 import io.quorate.observe.node.FenceReading;
@@ -19,7 +21,9 @@ import io.quorate.port.cache.CachingApi;
 import io.quorate.port.cache.ReadMode;
 import io.quorate.port.cache.SharedReads;
 import io.quorate.reconcile.GroupEvaluator;
+import io.quorate.reconcile.GroupLoop;
 import io.quorate.reconcile.NodeFenceReconciler;
+import io.quorate.reconcile.ReconcileFailures;
 import io.quorate.record.GroupRecords;
 import io.quorate.record.NodeRecords;
 import io.quorate.report.Events;
@@ -53,6 +57,9 @@ final class SimulatedOperator {
         private CachingApi api;
         Report report;
         final Deque<Step> pending = new ArrayDeque<>();
+        /** Unlike {@code GroupLoop}, the simulation works around errors from the first one on, so that this happens often. */
+        boolean failing;
+        FailedSteps skipped = FailedSteps.NONE;
     }
 
     /**
@@ -81,6 +88,7 @@ final class SimulatedOperator {
     private final Actor actor;
     private final Reporter reporter;
     private final NodeFenceReconciler fences;
+    private final GroupLoop loop;
     private final Optional<AgentRegistry> book;
     private final Set<String> busyFences = new HashSet<>();
     private final Map<String, Work> work = new HashMap<>();
@@ -109,6 +117,7 @@ final class SimulatedOperator {
                 new BrakeReading(100, List::of)),
                 new FenceActor(connection, World.SYSTEM, heartbeats::silent), events, clock, World.SYSTEM,
                 () -> informers);
+        loop = new GroupLoop(looks, actor, reporter, events, fences, book, new ReconcileFailures(clock::nanoTime));
     }
 
     private SharedReads reads() { return reads; }
@@ -166,6 +175,7 @@ final class SimulatedOperator {
             return looks.reconcile(World.NAMESPACE, group, () -> w.pending.isEmpty() ? look(w, group) : act(w, group));
         } catch (ApiException e) {
             world.tell(() -> name + ": " + group + ": " + e.getMessage());
+            w.failing = true;
             w.pending.clear();
             looks.discardUnfinishedPass(World.NAMESPACE, group);
             queue.add(group);
@@ -215,7 +225,8 @@ final class SimulatedOperator {
     private boolean look(Work w, String group) {
         queue.remove(group);
         informers.capture();
-        var decided = looks.evaluate(World.NAMESPACE, group);
+        var optional = new OptionalReads(w.failing);
+        var decided = looks.evaluate(World.NAMESPACE, group, new GroupEvaluator.Tolerance(optional, w.skipped));
         if (decided.isEmpty()) {
             return false;
         }
@@ -236,6 +247,11 @@ final class SimulatedOperator {
         queue.schedule(group, Groups.deleting(w.seen.group())
                 ? plan.lookAgain().or(() -> Optional.of(CLEANUP))
                 : plan.lookAgain(), WorkQueue.GROUP_RESYNC);
+        w.failing = optional.error().isPresent() || !w.skipped.equals(FailedSteps.NONE);
+        w.skipped = FailedSteps.NONE;
+        if (w.failing) {
+            queue.add(group);
+        }
         if (plan.released()) {
             book.ifPresent(b -> b.removeGroup(w.seen.group().getMetadata().getUid()));
             world.groups.released(w.seen.group());
@@ -265,7 +281,7 @@ final class SimulatedOperator {
 
     private boolean act(Work w, String group) {
         var step = w.pending.removeFirst();
-        var taken = actor.using(w.api).take(step, w.seen);
+        var taken = take(w, step);
         world.tell(() -> name + (taken ? " does " : " is refused ") + words(step) + " for " + w.look.group() + ": "
                 + step.reason());
         if (!taken) {
@@ -273,6 +289,33 @@ final class SimulatedOperator {
             looks.onConflict(World.NAMESPACE, group, step);
         }
         return true;
+    }
+
+    private boolean take(Work w, Step step) {
+        try {
+            return actor.using(w.api).take(step, w.seen);
+        } catch (ApiException e) {
+            w.skipped = w.skipped.with(step).orElse(FailedSteps.NONE);
+            throw e;
+        }
+    }
+
+    /** Reconciles a group with the operator's real loop, which nothing interrupts. An error queues the group again. */
+    void reconcile(String group) {
+        queue.remove(group);
+        informers.capture();
+        connection.look = world.look(this, group);
+        try {
+            var declared = world.server.groups.get(group);
+            loop.run(declared).ifPresentOrElse(plan -> {
+                queue.schedule(group, plan.lookAgain(), WorkQueue.GROUP_RESYNC);
+                if (plan.released()) {
+                    world.groups.released(declared);
+                }
+            }, () -> queue.add(group));
+        } catch (ApiException e) {
+            queue.schedule(group, Optional.of(Duration.ofSeconds(2)), WorkQueue.GROUP_RESYNC);
+        }
     }
 
     private static String words(Step step) {

@@ -40,7 +40,7 @@
 - {rule: after a reboot the end of the new boot counts, file: core/proof/Settlement.java, find: ".filter(m -> !m.equals(instance.machine()))", replace: ".filter(m -> false)"}
 - {rule: room on an owner that left the list while the record was lost is found, file: observe/Observer.java, find: "nodes.addAll(owners(group));", replace: ""}
 - {rule: a lost record is made anew with the owners that were in force, file: observe/Observer.java, find: "new Recorded.Absent(owners(group))", replace: "recorded"}
-- {rule: the pod that a workload has in another group is waited for, file: observe/Observer.java, find: "? elsewhere(valid, resource, others)", replace: "? Optional.<String>empty()"}
+- {rule: the pod that a workload has in another group is waited for, file: observe/GroupPodReader.java, find: "() -> elsewhere(valid, resource, others)", replace: "() -> Optional.<String>empty()"}
 - {rule: a node that has renewed its Lease since is not off by a person's word, file: core/fence/FencePlanner.java, find: "if (word.outlived() &&", replace: "if (false &&"}
 - {rule: a person's word is void from the next renewal on, file: observe/node/Fences.java, find: "&& outlived(fence, heartbeats)", replace: "&& false"}
 - {rule: a node that flaps comes last, file: core/owners/Succession.java, find: ".thenComparingInt(n -> FlappingBackoff.of(state, n, \"\").isPresent() ? 1 : 0)", replace: ""}
@@ -153,6 +153,12 @@
 - {rule: a Job whose pod has failed has not finished, file: core/rules/FinishedJobs.java, find: "p.phase() == ObservedPod.Phase.SUCCEEDED", replace: "p.terminal()"}
 - {rule: a group whose parts all wait for objects could not start elsewhere, file: core/rules/StartBlockers.java, find: "if (first.isEmpty()) {", replace: "if (false) {"}
 - {rule: an instance is where its pod is bound, file: core/proof/Settlement.java, find: "settle(s, located(s, i))", replace: "settle(s, i)"}
+- {rule: a pod is stopped on the replacement machine before the old one counts, file: core/proof/Settlement.java, find: "pod.filter(StopProof::shows).flatMap(ObservedPod::deletedAt)", replace: "pod.flatMap(ObservedPod::deletedAt)"}
+- {rule: a replaced machine has time to stop its pod, file: core/proof/Settlement.java, find: "s.replacementIsEvidence(instance) && !hasTimeToStop(s, instance)", replace: "s.replacementIsEvidence(instance)"}
+- {rule: a replacement under the same Node object is no deletion, file: core/owners/Situation.java, find: "&& !uid.equals(state.node(instance.node()).machine().nodeUid())", replace: ""}
+- {rule: a node that was down is not reported healthy after a restart, file: core/report/Report.java, find: "|| s.stillDown(instance.node())", replace: ""}
+- {rule: a rejected pod has ended only after its kubelet has cleaned up, file: observe/workload/LeftoverPods.java, find: "failed.plus(CLEANUP_TIME)", replace: "failed"}
+- {rule: a loop of failed starts backs off, file: core/rules/StartLoop.java, find: "if (weight < DELAY_FROM) {", replace: "if (true) {"}
 # Stopping
 - {rule: what has no right to run is deleted, file: core/rules/Stopping.java, find: "if (inTurn(s, instance, pod)) {", replace: "if (false) {"}
 - {rule: what was found is not ours to stop, file: core/rules/Stopping.java, find: "!pod.deleted() && !instance.ungated() &&", replace: "!pod.deleted() &&"}
@@ -213,7 +219,7 @@
 - {rule: no node is switched off because nobody knows who wrote what it says, file: core/proof/Fencing.java, find: "&& s.pod(instance).filter(ObservedPod::endedByUnknown).isEmpty()", replace: ""}
 - {rule: an instance in doubt holds the deletion of its group, file: core/rules/GroupDeletion.java, find: "if (!steps.isEmpty() || !inDoubt(s).isEmpty())", replace: "if (!steps.isEmpty())"}
 - {rule: a deleted group takes back what is not yet open, file: core/rules/GroupDeletion.java, find: "if (pod.gate() && !pod.deleted() && (unsettled || pod.held() && instance.isEmpty()))", replace: "if (false)"}
-- {rule: a paused group keeps no room that it does not use, file: core/Planner.java, find: "() -> Stopping.lettingGo(s), () -> NodeUpkeep.withdrawals(s),", replace: "() -> Stopping.lettingGo(s),"}
+- {rule: a paused group keeps no room that it does not use, file: core/Planner.java, find: "Stopping.lettingGo(s)), () -> failed.skip(NodeUpkeep.withdrawals(s)),", replace: "Stopping.lettingGo(s)),"}
 - {rule: nothing leaves for a place twice that it found taken, file: core/rules/Failback.java, find: "if (again.isPresent()) {", replace: "if (false) {"}
 - {rule: a node of which nothing is known is fenced by nobody, file: core/state/ObservedNode.java, find: "&& (exists || record.isPresent());", replace: ";"}
 - {rule: who is to leave in time looks for a place, file: core/report/RequeueAfter.java, find: "|| ClaimReview.urgent(s)", replace: ""}
@@ -226,7 +232,7 @@
 - {rule: order waits for no stop that hangs, file: core/proof/Sequence.java, find: "&& !Fencing.overdue(s, instance)", replace: ""}
 - {rule: order waits for nothing that is not ours to stop, file: core/proof/Sequence.java, find: "&& !instance.ungated()", replace: ""}
 - {rule: order waits for no machine that was replaced, file: core/proof/Sequence.java, find: "&& !s.replaced(instance)", replace: ""}
-- {rule: a paused group keeps no room for a claim that it will not make, file: core/Planner.java, find: "NodeUpkeep.withdrawals(s), () -> NodeUpkeep.givenUp(s)", replace: "NodeUpkeep.withdrawals(s)"}
+- {rule: a paused group keeps no room for a claim that it will not make, file: core/Planner.java, find: "NodeUpkeep.withdrawals(s)), () -> NodeUpkeep.givenUp(s)", replace: "NodeUpkeep.withdrawals(s))"}
 - {rule: a paused group is not touched, file: core/Planner.java, find: "if (s.declared().run() == Declaration.Run.PAUSED)", replace: "if (false)"}
 # Observe: what is seen
 - {rule: silence is confirmed by a read, file: observe/heartbeat/Heartbeats.java, find: "Math.max(0, beat.readAt() - Math.max(sightedSince, beat.seenAt()))", replace: "nanoTime.getAsLong() - Math.max(sightedSince, beat.seenAt())"}
@@ -270,8 +276,8 @@
 - {rule: the epoch is stamped when the gate opens, file: act/PodPatch.java, find: "var opening = new PodPatch(pod).finalizer().annotation(Names.EPOCH, Long.toString(epoch))", replace: "var opening = new PodPatch(pod).finalizer().annotation(Names.EPOCH, \"1\")"}
 # Failover, failures, failback
 - {rule: "a group may wait longer than the operator, never shorter", file: core/state/GroupState.java, find: "return declared.compareTo(downAfter) > 0 ? declared : downAfter;", replace: "return declared;"}
-- {rule: a node that exists has not been deleted, file: core/proof/Settlement.java, find: "return !node.exists() && time.isEmpty()", replace: "return time.isEmpty()"}
-- {rule: a kubelet whose Node was deleted has time to tell of the stop, file: core/proof/Settlement.java, find: "return !node.exists() && time.isEmpty()", replace: "return !node.exists()"}
+- {rule: a node that exists has not been deleted, file: core/proof/Settlement.java, find: "return !node.exists() && !hasTimeToStop(s, instance)", replace: "return !hasTimeToStop(s, instance)"}
+- {rule: a kubelet whose Node was deleted has time to tell of the stop, file: core/proof/Settlement.java, find: "return !node.exists() && !hasTimeToStop(s, instance)", replace: "return !node.exists()"}
 - {rule: a boot that is heard of refutes the deletion of its Node, file: core/proof/Settlement.java, find: ", Evidence.Kind.NodeDeleted);", replace: ");"}
 - {rule: what may still run and is in no record holds the deletion, file: core/Planner.java, find: "() -> GroupDeletion.doubtful(s),", replace: ""}
 - {rule: a machine whose node is only just gone is not fenced, file: core/proof/Fencing.java, find: "return settledDown(s, node) &&", replace: "return"}
@@ -306,7 +312,7 @@
 - {rule: exclusive is not said beside what the record does not know, file: core/report/Conditions.java, find: "if (!s.unknowns().isEmpty() && !s.declared().deleting()) {", replace: "if (false) {"}
 - {rule: ready means that nothing else may run, file: core/report/Conditions.java, find: "if (exclusive.answer() != Answer.TRUE) {", replace: "if (false) {"}
 - {rule: ready means quorate, file: core/report/Conditions.java, find: "if (quorate.answer() == Answer.FALSE) {", replace: "if (false) {"}
-- {rule: nothing is said to be active on a node that is lost, file: core/report/Conditions.java, find: "if (s.lost(held.get().node())) {", replace: "if (false) {"}
+- {rule: nothing is said to be active on a node that is lost, file: core/report/Conditions.java, find: "if (s.lost(held.get().node()) ||", replace: "if ("}
 # Progress: when time alone changes the answer
 - {rule: a node that is not Ready is looked at when its grace is over, file: core/report/RequeueAfter.java, find: "in(grace.minus(node.notReadyFor()));", replace: "{ }"}
 - {rule: a node not heard of yet is looked at when its grace is over, file: core/report/RequeueAfter.java, find: "case UNPROVEN -> in(grace.minus(node.heartbeat().silence()));", replace: "case UNPROVEN -> { }"}
@@ -377,7 +383,7 @@
 - {rule: a relocation to who is no owner does not rule, file: core/owners/Relocations.java, find: ".filter(state.declared().hosts()::contains)", replace: ""}
 - {rule: no node is left for a target that cannot take over, file: core/owners/Relocations.java, find: "r.to().filter(s::ready).isPresent()", replace: "r.to().isPresent()"}
 - {rule: ready to fail over means a vote to spare, file: core/report/ReadyToFailOver.java, find: "!Quorum.without(s.state(), s.list(), n).yes()", replace: "false"}
-- {rule: ready to fail over means that somebody can follow, file: core/report/ReadyToFailOver.java, find: "if (inTheWay.isPresent()) {", replace: "if (false) {"}
+- {rule: ready to fail over means that somebody can follow, file: core/report/ReadyToFailOver.java, find: "StartBlockers.afterwards(then)", replace: "Optional.<Refusal>empty()"}
 - {rule: ready to fail over means that the stop can be proven, file: core/report/ReadyToFailOver.java, find: "return proof(s, node).map(", replace: "return Optional.of(\"\").map("}
 - {rule: who is lost does not vote, file: core/owners/Quorum.java, find: "!n.equals(lost) && state.standing(n).votes()", replace: "state.standing(n).votes()"}
 - {rule: who may be lost already is no margin, file: core/owners/Quorum.java, find: "!n.equals(lost) && state.standing(n).votes()", replace: "!n.equals(lost)"}
@@ -394,10 +400,10 @@
 - {rule: a deletion is seen before the boot that it is noted with, file: observe/Observer.java, find: "readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights,", replace: "readable(recorded.value(), seen.unreadable), seen.sights, pods(api, group, record).stream().map(p -> PodReading.of(p, PodReading.resource(p), declared.uid(), recorded.uid(), kubelets, stale(workloads, p, declared, made), began)).toList(),"}
 - {rule: a group made anew does not begin below what its pods show, file: observe/Observer.java, find: "mapToLong(p -> PodReading.epoch(p).orElse(0))", replace: "mapToLong(p -> 0)"}
 - {rule: a Lease is asked for at each look, file: observe/Observer.java, find: "api.nodeLease(name).ifPresentOrElse(l -> heartbeats.read(l, asked), () -> heartbeats.missing(name, asked));", replace: ""}
-- {rule: who has lost the label is looked at if the record knows it, file: observe/Observer.java, find: ".ifPresent(pods::add));", replace: ".isPresent());"}
+- {rule: who has lost the label is looked at if the record knows it, file: observe/GroupPodReader.java, find: ".ifPresent(pods::add));", replace: ".isPresent());"}
 - {rule: nodes of instances are looked at after they left the list, file: observe/Observer.java, find: "record.instances().stream().map(Instance::node).filter(n -> !n.isEmpty()).forEach(nodes::add);", replace: ""}
 - {rule: a node record that cannot be read stops the group, file: observe/Observer.java, find: "return unreadable.isEmpty() ||", replace: "return true ||"}
-- {rule: where new pods are not gated nothing is started, file: observe/Observer.java, find: ".or(() -> gates.missing(namespace, pods))", replace: ""}
+- {rule: where new pods are not gated nothing is started, file: observe/GroupPodReader.java, find: ".or(() -> gates.missing(namespace, own.pods()))", replace: ""}
 - {rule: a namespace without the gate is asked again, file: observe/workload/GateCheck.java, find: "if (wrong.isEmpty() || question.equals(NEXT)) {", replace: "if (true) {"}
 - {rule: another gate does not hold a pod for Quorate, file: observe/workload/GateCheck.java, find: "PodReading.gated(api.createDryRun(probe))", replace: "!api.createDryRun(probe).getSpec().getSchedulingGates().isEmpty()"}
 - {rule: a question that was not understood has no answer, file: observe/workload/GateCheck.java, find: "if (!REFUSALS.contains(e.code()) && !failed(e))", replace: "if (false)"}
@@ -490,7 +496,7 @@
 - {rule: a claim is left before what runs in its place is adopted, file: core/rules/ClaimReview.java, find: "if (Adoption.node(s).isPresent())", replace: "if (false)"}
 - {rule: where no machine is known a person is asked, file: core/report/StalledCondition.java, find: "s.replaced(i) || unknown(s, i) ||", replace: "s.replaced(i) ||"}
 - {rule: a boot that is over is fenced without a note, file: core/proof/Fencing.java, find: "r.bootId().equals(boot) && !r.fencedBoot().equals(boot)", replace: "!r.fencedBoot().equals(boot)"}
-- {rule: what runs from before the label is found, file: observe/Observer.java, find: "others(workloads, declared, pods, made).forEach(", replace: "Map.<Pod, String>of().forEach("}
+- {rule: what runs from before the label is found, file: observe/GroupPodReader.java, find: "others(workloads, declared, pods, made).forEach(", replace: "Map.<Pod, String>of().forEach("}
 - {rule: a pod without a controller is not ready to fail over, file: core/rules/StartBlockers.java, find: "s.bare() ? refuse(\"NoController\"", replace: "false ? refuse(\"NoController\""}
 - {rule: a group that is being deleted is not said to be suspended, file: core/report/Conditions.java, find: "return no(\"Suspended\", \"Deleting\", DELETING);", replace: ""}
 - {rule: what ended outside on a lost node does not keep its name, file: core/rules/Stopping.java, find: "} else if (StopProof.shows(pod) && !pod.forced() && pod.node().filter(s::lost).isPresent()) {", replace: "} else if (false) {"}
@@ -514,7 +520,7 @@
 - {rule: what has lost its controller may run, file: observe/workload/WorkloadReading.java, find: ".map(maker.controller()::equals).orElse(true))", replace: ".map(maker.controller()::equals).orElse(false))"}
 - {rule: what is held is seen, file: act/PodPatch.java, find: "holding.label(Names.GROUP_LABEL, group).label(Names.RESOURCE_LABEL, resource);", replace: ""}
 - {rule: a misspelt expression stops nothing, file: observe/policy/Expressions.java, find: "throw new Unanswered(\"the result is not a boolean\");", replace: "return false;"}
-- {rule: what ended long ago does not stand in the way, file: observe/Observer.java, find: "others.values().removeIf(ObservedPod::over);", replace: ""}
+- {rule: what ended long ago does not stand in the way, file: observe/GroupPodReader.java, find: "leftovers.hasEnded(api, other.getKey(), other.getValue())", replace: "false"}
 - {rule: only what has ended is left out, file: core/state/ObservedPod.java, find: "return terminal() && phaseByKubelet && !containers.isEmpty()", replace: "return phaseByKubelet && !containers.isEmpty()"}
 - {rule: a lost node is given up only where the group could start afterwards, file: core/rules/Failover.java, find: "StartBlockers.after(s, node.name()).filter(Refusal::lasting)", replace: "Optional.<Refusal>empty()"}
 - {rule: what passes by itself delays no fence, file: core/rules/Failover.java, find: "StartBlockers.after(s, node.name()).filter(Refusal::lasting)", replace: "StartBlockers.after(s, node.name())"}

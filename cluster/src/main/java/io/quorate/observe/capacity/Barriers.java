@@ -76,13 +76,26 @@ public final class Barriers {
         return taint.getKey().startsWith("node-role.kubernetes.io/");
     }
 
+    /** Returns the {@code PreferNoSchedule} taints that one of the pods does not tolerate. */
+    static List<String> softTaints(Node node, List<Pod> pods) {
+        return pods.stream().flatMap(pod -> untolerated(node, pod))
+                .filter(t -> "PreferNoSchedule".equals(t.getEffect()))
+                .map(Barriers::describe).distinct().toList();
+    }
+
     private static Stream<String> taints(Node node, Pod pod, Predicate<Taint> which) {
-        return node.getSpec().getTaints().stream().filter(which)
-                .filter(t -> KEEP_OFF.stream().anyMatch(e -> e.equals(t.getEffect()))
-                        && !OWN_CONCERN.contains(t.getKey()))
-                .filter(t -> pod.getSpec().getTolerations().stream().noneMatch(x -> tolerates(x, t)))
-                .map(t -> "taint " + t.getKey() + (t.getValue() == null ? "" : "=" + t.getValue()) + ":" + t.getEffect()
-                        + " is not tolerated");
+        return untolerated(node, pod).filter(which)
+                .filter(t -> KEEP_OFF.stream().anyMatch(e -> e.equals(t.getEffect())))
+                .map(t -> "taint " + describe(t) + " is not tolerated");
+    }
+
+    private static Stream<Taint> untolerated(Node node, Pod pod) {
+        return node.getSpec().getTaints().stream().filter(t -> !OWN_CONCERN.contains(t.getKey()))
+                .filter(t -> pod.getSpec().getTolerations().stream().noneMatch(x -> tolerates(x, t)));
+    }
+
+    private static String describe(Taint taint) {
+        return taint.getKey() + (taint.getValue() == null ? "" : "=" + taint.getValue()) + ":" + taint.getEffect();
     }
 
     private static boolean tolerates(Toleration toleration, Taint taint) {

@@ -66,15 +66,16 @@ public final class RoomReading {
             var barriers = Stream.concat(Barriers.of(node, pods, volumes).stream(), Barriers.promised(node, claims))
                     .toList();
             var taints = Barriers.taints(node, pods);
+            var softTaints = Barriers.softTaints(node, pods);
             if (asked.isEmpty() && declared.failover().kind() != FailoverPolicy.Kind.LEAST_LOADED) {
-                return new ObservedNode.Room(Map.of(), 0, barriers, taints);
+                return new ObservedNode.Room(Map.of(), 0, barriers, taints, softTaints);
             }
             var all = PodRequests.thousandths(node.getStatus() == null ? null : node.getStatus().getAllocatable());
             var used = used(node.getMetadata().getName(), record);
             var free = new TreeMap<String, Long>();
             asked.forEach(what -> free.put(what,
                     Math.max(0, all.getOrDefault(what, 0L) - used.getOrDefault(what, 0L))));
-            return new ObservedNode.Room(free, load(all, used), barriers, taints);
+            return new ObservedNode.Room(free, load(all, used), barriers, taints, softTaints);
         }
 
         /** What everybody else counts on there: groups what was allotted to them, or what their pods ask if more. */
@@ -92,9 +93,9 @@ public final class RoomReading {
         }
     }
 
-    /** @param pods of the group, whichever may yet run */
+    /** @param pods the pods that the group would run next; see {@link NextPodReading} */
     public Seeker of(Declaration declared, List<Pod> pods) {
-        return new Seeker(declared, pods.stream().filter(p -> p.getMetadata().getDeletionTimestamp() == null).toList());
+        return new Seeker(declared, pods);
     }
 
     private static int load(Map<String, Long> all, Map<String, Long> used) {

@@ -187,7 +187,7 @@ public final class FenceReading {
         return Optional.ofNullable(fence.getMetadata().getLabels()).map(l -> l.get(Names.OPERATOR_LABEL));
     }
 
-    private static Method method(FencingMethod method) {
+    static Method method(FencingMethod method) {
         var spec = method.getSpec();
         return new Method(method.getMetadata().getName(), Optional.ofNullable(spec.attempts()).orElse(1),
                 Optional.ofNullable(spec.timeout()).map(Durations::parse)

@@ -21,6 +21,7 @@ import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.observe.policy.Selection;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -65,7 +66,8 @@ public final class Fences {
     }
 
     /** @param boot in which the node is, if there is one */
-    static ObservedFence sight(NodeFence fence, Optional<String> boot, Heartbeats heartbeats) {
+    static ObservedFence sight(NodeFence fence, Optional<String> boot, Heartbeats heartbeats,
+            List<FencingMethod> methods) {
         var spec = fence.getSpec();
         var succeeded = condition(fence);
         return new ObservedFence(fence.getMetadata().getName(), machine(spec.machine(), spec.bootId()),
@@ -76,7 +78,18 @@ public final class Fences {
                         ? ObservedFence.State.CONTRADICTED
                         : state(succeeded),
                 succeeded.map(Condition::getMessage).orElse(""),
-                Instant.parse(fence.getMetadata().getCreationTimestamp()), urgent(fence));
+                Instant.parse(fence.getMetadata().getCreationTimestamp()), urgent(fence),
+                attemptInProgress(fence, methods));
+    }
+
+    private static Optional<String> attemptInProgress(NodeFence fence, List<FencingMethod> methods) {
+        return attempts(fence).stream().filter(a -> a.result() == Result.Running)
+                .flatMap(a -> methods.stream()
+                        .filter(m -> m.getSpec() != null && m.getMetadata().getName().equals(a.method()))
+                        .map(FenceReading::method)
+                        .map(m -> m.name() + ", attempt " + a.number() + " of " + m.attempts() + ", until "
+                                + a.began().plus(m.timeout()).truncatedTo(ChronoUnit.SECONDS)))
+                .findFirst();
     }
 
     /**

@@ -28,7 +28,7 @@ public final class Nodes {
             List<NodeFence> fences, List<FencingMethod> methods, Optional<String> remediation,
             Optional<NodeRecord> record, ObservedNode.Room room) {
         var boot = found.map(n -> machine(n).bootId());
-        var sights = fences.stream().map(f -> Fences.sight(f, boot, heartbeats)).toList();
+        var sights = fences.stream().map(f -> Fences.sight(f, boot, heartbeats, methods)).toList();
         var fencer = Fences.fencer(found, methods, fences);
         if (found.isEmpty()) {
             return new ObservedNode(name, false, new Machine("", "", "", "", ""), new Heartbeat.Unproven(Duration.ZERO),

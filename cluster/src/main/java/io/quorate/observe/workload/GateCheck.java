@@ -139,7 +139,9 @@ public final class GateCheck {
             if (pods.isEmpty() || !REFUSALS.contains(e.code())) {
                 throw e;
             }
-            return getsGate(probeLike(pods.getLast()));
+            // The cached pod lacks fields that such rules check, for example the security context.
+            var own = api.untrimmed(Pod.class, namespace, pods.getLast().getMetadata().getName());
+            return getsGate(probeLike(own.orElse(pods.getLast())));
         }
     }
 

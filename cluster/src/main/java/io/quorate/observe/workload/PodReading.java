@@ -64,7 +64,8 @@ public final class PodReading {
                 trouble(pod),
                 restarts(pod),
                 gate && stale, PodRequests.of(pod), Optional.empty(),
-                meta.getFinalizers().stream().filter(f -> !f.equals(Names.STOP_PROOF)).toList());
+                meta.getFinalizers().stream().filter(f -> !f.equals(Names.STOP_PROOF)).toList(),
+                pod.getStatus().getConditions().stream().anyMatch(c -> "EvictionByEvictionAPI".equals(c.getReason())));
     }
 
     /** Whether Quorate's gate holds it. */

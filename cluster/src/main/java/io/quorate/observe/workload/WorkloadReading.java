@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
@@ -39,7 +40,7 @@ public final class WorkloadReading {
     public record Found(Workload workload, Optional<String> revision, Optional<Maker> maker, Optional<String> kept,
             Map<String, String> aside) {
 
-        Found(Workload workload) {
+        public Found(Workload workload) {
             this(workload, Optional.empty(), Optional.empty(), Optional.empty(), Map.of());
         }
 
@@ -161,9 +162,14 @@ public final class WorkloadReading {
         makers.keySet().stream().filter(PodReading::gated).forEach(pod -> {
             var maker = makers.get(pod);
             if (!maker.equals(own)) {
+                var job = maker.own().equals(Workload.JOB);
                 aside.put(pod.getMetadata().getUid(), maker.words() + " is not the group's workload, which is "
                         + own.words() + "; remove the label " + Names.GROUP_LABEL + " from the pod template of "
-                        + maker.words() + parts(resource));
+                        + (job ? "its CronJob or chart" : maker.words()) + parts(resource)
+                        + (job
+                                ? "; a Job's own template cannot change, so afterwards run: kubectl -n "
+                                        + pod.getMetadata().getNamespace() + " delete job " + maker.name()
+                                : ""));
             } else {
                 found.kept().filter(k -> !k.equals(pod.getMetadata().getName())).ifPresent(
                         k -> aside.put(pod.getMetadata().getUid(),
@@ -210,13 +216,13 @@ public final class WorkloadReading {
 
     private static Found job(Job job, Controller controller, String group) {
         var problem = tooMany(controller, "parallelism", job.getSpec().getParallelism())
-                .or(() -> unlabelled(controller, job.getSpec().getTemplate(), group));
+                .or(() -> templateProblem(controller, job.getSpec().getTemplate(), group));
         return found(controller, problem, Optional.empty(), job.getSpec().getSelector(), Optional.empty());
     }
 
     private static Found statefulSet(StatefulSet set, Controller controller, String group, List<Pod> pods) {
         var problem = tooMany(controller, "replicas", set.getSpec().getReplicas())
-                .or(() -> unlabelled(controller, set.getSpec().getTemplate(), group))
+                .or(() -> templateProblem(controller, set.getSpec().getTemplate(), group))
                 .or(() -> HeldRollout.problem(set, pods));
         var first = set.getSpec().getOrdinals() == null ? null : set.getSpec().getOrdinals().getStart();
         return found(controller, problem, HeldRollout.revision(set), set.getSpec().getSelector(),
@@ -228,13 +234,23 @@ public final class WorkloadReading {
                 .flatMap(owner -> api.replicaSet(deployment.getMetadata().getNamespace(), owner.getName()).stream());
         var problem = tooMany(controller, "replicas", deployment.getSpec().getReplicas())
                 .or(() -> surges(deployment.getSpec().getStrategy())
-                        ? Optional.of(controller.words() + ": spec.strategy starts the new pod while the old one is"
-                                + " still running; set it to Recreate: kubectl -n "
-                                + deployment.getMetadata().getNamespace() + " patch deployment " + controller.name()
-                                + " -p '{\"spec\":{\"strategy\":{\"type\":\"Recreate\",\"rollingUpdate\":null}}}'")
-                        : unlabelled(controller, deployment.getSpec().getTemplate(), group))
+                        ? Optional.of(controller.words()
+                                + ": spec.strategy starts the new pod while the old one is still running; "
+                                + strategyRemedy(deployment.getMetadata()))
+                        : templateProblem(controller, deployment.getSpec().getTemplate(), group))
                 .or(() -> HeldRollout.problem(deployment, sets));
         return found(controller, problem, Optional.empty(), deployment.getSpec().getSelector(), Optional.empty());
+    }
+
+    /** Helm 4 applies on the server side: it conflicts with a patch, and cannot change an existing Deployment to Recreate. */
+    private static String strategyRemedy(ObjectMeta deployment) {
+        return Optional.ofNullable(deployment.getAnnotations()).map(a -> a.get("meta.helm.sh/release-name"))
+                .map(release -> "in the values of Helm release " + release
+                        + ", set the strategy's rollingUpdate to maxSurge: 0 and"
+                        + " maxUnavailable: 1, and run helm upgrade; a kubectl patch would conflict with the next upgrade")
+                .orElse("set it to Recreate: kubectl -n " + deployment.getNamespace() + " patch deployment "
+                        + deployment.getName()
+                        + " -p '{\"spec\":{\"strategy\":{\"type\":\"Recreate\",\"rollingUpdate\":null}}}'");
     }
 
     /** Whether it adds a pod to the one that there is: any share of one is rounded up, and a quarter is the default. */
@@ -252,6 +268,15 @@ public final class WorkloadReading {
                 ? Optional.empty()
                 : Optional.of(controller.words() + ": spec." + field + " is " + number
                         + ", but a group runs only one instance; set it to 1");
+    }
+
+    private static Optional<String> templateProblem(Controller controller, PodTemplateSpec template, String group) {
+        return unlabelled(controller, template, group).or(() -> Optional.ofNullable(template)
+                .map(PodTemplateSpec::getSpec)
+                .map(PodSpec::getNodeName).filter(node -> !node.isEmpty())
+                .map(node -> controller.words() + ": spec.template.spec.nodeName is " + node
+                        + ", so its next pod would bypass the"
+                        + " scheduling gate and be rejected; remove nodeName, because Quorate chooses the node"));
     }
 
     /** What it makes next would not wait at the gate, while this group believes that nothing runs. */

@@ -106,6 +106,14 @@ public final class CachingApi extends CachingReader implements Api {
     public void create(Event event) { live.create(event); }
 
     @Override
+    public void updateDryRun(Pod pod) { live.updateDryRun(pod); }
+
+    @Override
+    public <T extends HasMetadata> Optional<T> untrimmed(Class<T> kind, String namespace, String name) {
+        return live.untrimmed(kind, namespace, name);
+    }
+
+    @Override
     public Pod createDryRun(Pod pod) { return live.createDryRun(pod); }
 
     private <T> T write(Supplier<T> request) {

@@ -22,6 +22,7 @@ import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.port.Api;
+import io.quorate.port.ApiException;
 import io.quorate.port.ApiReader;
 import io.quorate.port.InformerCache;
 import io.quorate.port.objects.Unreadable;
@@ -65,6 +66,16 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
     /** Lists the nodes that run an API server or etcd. Always served from the informer cache. */
     public List<Node> cachedControlPlaneNodes() {
         return informers().controlPlaneNodes();
+    }
+
+    /** Lists all NodeFences. Always served from the informer cache. */
+    public List<NodeFence> cachedNodeFences() {
+        return Unreadable.without(informers().nodeFences());
+    }
+
+    /** Reads a NodeFence from the API server, in every mode. */
+    public Optional<NodeFence> liveNodeFence(String name) {
+        return live.nodeFence(name);
     }
 
     /** Lists the workloads whose pod template names the group. Always served from the informer cache. */
@@ -171,7 +182,19 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
     private <T extends HasMetadata> Optional<T> workload(Class<T> kind, String namespace, String name,
             Supplier<Optional<T>> fetch) {
         return get(kind, namespace, name,
-                () -> mode.isCached() ? informers().workload(kind, namespace, name).or(fetch) : fetch.get());
+                () -> mode.isCached()
+                        ? informers().workload(kind, namespace, name).or(fetch)
+                        : orCached(fetch, kind, namespace, name));
+    }
+
+    /** A pass in {@link ReadMode#LIVE_AFTER_EVENT} relies on the cached workloads too, so they can replace a read that fails. */
+    private <T extends HasMetadata> Optional<T> orCached(Supplier<Optional<T>> fetch, Class<T> kind, String namespace,
+            String name) {
+        try {
+            return fetch.get();
+        } catch (ApiException e) {
+            return Optional.of(informers().workload(kind, namespace, name).orElseThrow(() -> e));
+        }
     }
 
     @Override
@@ -210,7 +233,7 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
         return mode == ReadMode.LIVE
                 ? list(NodeFence.class, null, "",
                         () -> shared.fences.get("", cache.freshness().fences(), live::nodeFences))
-                : Unreadable.without(informers().nodeFences());
+                : cachedNodeFences();
     }
 
     /** A live read in both live modes. In {@link ReadMode#LIVE} the list is live, so no further request is needed. */

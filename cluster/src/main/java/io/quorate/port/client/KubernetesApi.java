@@ -461,4 +461,19 @@ public final class KubernetesApi implements Api, FencingApi, AdmissionApi, Secre
         var said = Optional.ofNullable(e.getStatus()).map(Status::getMessage).orElse(e.getMessage());
         return new ApiException(e.getCode(), explained, said, e);
     }
+
+    @Override
+    public void updateDryRun(Pod pod) {
+        call(() -> patches.send(path(pod.getMetadata().getNamespace(), pod.getMetadata().getName()) + "?dryRun=All",
+                "[]", Pod.class));
+    }
+
+    @Override
+    public <T extends HasMetadata> Optional<T> untrimmed(Class<T> kind, String namespace, String name) {
+        try {
+            return Optional.ofNullable(client.resources(kind).inNamespace(namespace).withName(name).get());
+        } catch (KubernetesClientException e) {
+            throw told(e);
+        }
+    }
 }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,8 +38,14 @@ public final class ObjectTrimmer {
         if (object instanceof Pod pod && pod.getSpec() != null) {
             trimFields(pod.getSpec());
         }
-        // Only the labels of a pod template matter, because they name the group.
-        PodTemplates.of(object).ifPresent(t -> t.setSpec(null));
+        PodTemplates.of(object).filter(t -> t.getSpec() != null).ifPresent(template -> {
+            // A Deployment's template describes its next pod, so those of its many ReplicaSets are not needed.
+            if (PodTemplates.group(object).isEmpty() || object instanceof ReplicaSet) {
+                template.setSpec(null);
+            } else {
+                trimFields(template.getSpec());
+            }
+        });
         return object;
     }
 
@@ -62,7 +69,7 @@ public final class ObjectTrimmer {
         container.setEnvFrom(List.of());
         container.setCommand(List.of());
         container.setArgs(List.of());
-        container.setPorts(List.of());
+        container.setPorts(container.getPorts().stream().filter(p -> p.getHostPort() != null).toList());
         container.setVolumeMounts(container.getVolumeMounts().stream().filter(AgentCsiDriver::isAgentMount).toList());
         container.setLivenessProbe(null);
         container.setReadinessProbe(null);

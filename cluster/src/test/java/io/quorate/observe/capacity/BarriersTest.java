@@ -155,4 +155,16 @@ class BarriersTest {
     private static Pod pod(String spec) {
         return Manifests.read("metadata: {name: db-0}\nspec: {%s}\n".formatted(spec), Pod.class);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"[] | 1", "[{key: reboot, operator: Exists}] | 0"})
+    void a_soft_taint_counts_unless_it_is_tolerated_and_is_no_barrier(String tolerations, int expected) {
+        var tainted = Manifests
+                .read("{metadata: {name: w1}, spec: {taints: [{key: reboot, effect: PreferNoSchedule}]}}", Node.class);
+        var pods = List
+                .of(Manifests.read("{metadata: {name: db}, spec: {tolerations: " + tolerations + "}}", Pod.class));
+
+        assertThat(Barriers.softTaints(tainted, pods)).hasSize(expected);
+        assertThat(Barriers.taints(tainted, pods)).isEmpty();
+    }
 }

@@ -92,17 +92,17 @@ class FencesTest {
         var word = said("True", "Attested", "attestation: {by: alice, statement: off}", "2026-01-01T00:00:01Z");
         var method = said("True", "MethodSucceeded", "reason: NodeSilent", null);
         renewed(heartbeats, 1);
-        assertThat(Fences.sight(word, Optional.of("b1"), heartbeats).state()).isEqualTo(State.SUCCEEDED);
+        assertThat(Fences.sight(word, Optional.of("b1"), heartbeats, List.of()).state()).isEqualTo(State.SUCCEEDED);
 
         renewed(heartbeats, 2);
-        assertThat(Fences.sight(word, Optional.of("b1"), heartbeats).state()).isEqualTo(State.CONTRADICTED);
-        assertThat(Fences.sight(word, Optional.empty(), heartbeats).state()).isEqualTo(State.CONTRADICTED);
-        assertThat(Fences.sight(word, Optional.of("b2"), heartbeats).state()).as("it was the next boot")
+        assertThat(Fences.sight(word, Optional.of("b1"), heartbeats, List.of()).state()).isEqualTo(State.CONTRADICTED);
+        assertThat(Fences.sight(word, Optional.empty(), heartbeats, List.of()).state()).isEqualTo(State.CONTRADICTED);
+        assertThat(Fences.sight(word, Optional.of("b2"), heartbeats, List.of()).state()).as("it was the next boot")
                 .isEqualTo(State.SUCCEEDED);
-        assertThat(Fences.sight(method, Optional.of("b1"), heartbeats).state()).isEqualTo(State.SUCCEEDED);
+        assertThat(Fences.sight(method, Optional.of("b1"), heartbeats, List.of()).state()).isEqualTo(State.SUCCEEDED);
 
         heartbeats.missing("w1", heartbeats.asking());
-        assertThat(Fences.sight(word, Optional.of("b1"), heartbeats).state()).as("its Lease is gone")
+        assertThat(Fences.sight(word, Optional.of("b1"), heartbeats, List.of()).state()).as("its Lease is gone")
                 .isEqualTo(State.SUCCEEDED);
     }
 
@@ -110,10 +110,11 @@ class FencesTest {
     void where_no_method_may_begin_a_person_is_not_kept_waiting() {
         var heartbeats = new Heartbeats(System::nanoTime, Duration.ofSeconds(20), Duration.ZERO);
 
-        assertThat(Fences.sight(said("Unknown", "Running", "reason: NodeSilent", null), Optional.of("b1"), heartbeats)
+        assertThat(Fences
+                .sight(said("Unknown", "Running", "reason: NodeSilent", null), Optional.of("b1"), heartbeats, List.of())
                 .state()).isEqualTo(State.RUNNING);
         assertThat(Fences.sight(said("Unknown", "MethodsRefused", "reason: NodeSilent", null), Optional.of("b1"),
-                heartbeats).state()).isEqualTo(State.FAILED);
+                heartbeats, List.of()).state()).isEqualTo(State.FAILED);
     }
 
     private static void renewed(Heartbeats heartbeats, int second) {

@@ -160,7 +160,10 @@ class GateCheckTest {
     @CsvSource({"true, false", "false, true"})
     void a_rejected_probe_is_repeated_with_a_copy_of_the_groups_pod(boolean gateInstalled, boolean missing) {
         var server = (Api) Proxy.newProxyInstance(Api.class.getClassLoader(), new Class<?>[]{Api.class},
-                (_, _, arguments) -> {
+                (_, method, arguments) -> {
+                    if (method.getName().equals("untrimmed")) {
+                        return Optional.empty();
+                    }
                     var probe = (Pod) arguments[0];
                     if (probe.getSpec().getContainers().getFirst().getImage().equals("none")) {
                         return refusal(422, REGISTRY).get();
@@ -203,7 +206,7 @@ class GateCheckTest {
 
     private static Api asked(Supplier<Pod> answer) {
         return (Api) Proxy.newProxyInstance(Api.class.getClassLoader(), new Class<?>[]{Api.class},
-                (proxy, method, arguments) -> answer.get());
+                (_, method, _) -> method.getName().equals("untrimmed") ? Optional.empty() : answer.get());
     }
 
     private static Supplier<Pod> refusal(int code, String message) {

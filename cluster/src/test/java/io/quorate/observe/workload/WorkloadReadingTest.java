@@ -54,6 +54,7 @@ class WorkloadReadingTest {
             Deployment  | {strategy: {rollingUpdate: {maxSurge: 1%}}} | Deployment db: spec.strategy starts the new pod
             Deployment  | {strategy: {rollingUpdate: {maxSurge: 1}}}  | Deployment db: spec.strategy starts the new pod
             Deployment  | {}                                   | Deployment db: spec.strategy starts the new pod
+            StatefulSet | {template: {metadata: {labels: {quorate.io/group: orders-db}}, spec: {nodeName: w1}}} | StatefulSet db: spec.template.spec.nodeName is w1
             """)
     void a_workload_of_the_wrong_shape_says_what_to_set(String kind, String spec, String told) {
         controller(kind, "db", spec);
@@ -189,7 +190,8 @@ class WorkloadReadingTest {
         assertThat(read(WEB, web, cron)).returns(WEB.get(), WorkloadReading.Found::workload)
                 .satisfies(f -> assertThat(f.aside()).hasEntrySatisfying("cron-1", why -> assertThat(why)
                         .startsWith("Job cron-1 is not the group's workload, which is Deployment web; ")
-                        .endsWith("list both main and NAME in spec.resources")));
+                        .contains("list both main and NAME in spec.resources")
+                        .endsWith("kubectl -n shop delete job cron-1")));
         assertThat(read(WEB, gated(web), cron).aside()).containsOnlyKeys("cron-1");
         // While the next pod of its own is still to come, too.
         assertThat(read(WEB, cron)).returns(WEB.get(), WorkloadReading.Found::workload)

@@ -46,12 +46,14 @@ public final class FencePlanner {
         if (c.attested().isPresent()) {
             return attested(c, c.attested().get());
         }
-        return c.last(Result.Succeeded).map(a -> succeeded(c, a))
+        return c.last(Result.Succeeded).map(a -> succeeded(c, a, ""))
                 .or(() -> c.last(Result.Running).map(a -> running(c, a)))
                 // Given up, and it has come to a good end after all.
                 .or(() -> c.last(Result.TimedOut).filter(a -> c.answer().kind().succeeded())
                         .map(a -> running(c, a)))
-                .or(() -> c.served().map(a -> succeeded(c, a)))
+                .or(() -> c.served()
+                        .map(a -> succeeded(c, a,
+                                " The attempt is listed in another NodeFence of this node, and served both.")))
                 .orElseGet(() -> next(c, c.attempts()));
     }
 
@@ -77,13 +79,13 @@ public final class FencePlanner {
         return lasting.compareTo(c.downAfter().multipliedBy(2)) > 0;
     }
 
-    private static FencePlan succeeded(FenceState c, Attempt attempt) {
+    private static FencePlan succeeded(FenceState c, Attempt attempt, String note) {
         return c.node() == Presence.HEARD && late(c, attempt.lasting())
                 ? decided(c.attempts(), Verdict.Contradicted, "FencingMethod " + attempt.method() + REFUTED
                         + "Change the method to succeed only if the node is powered off, and test it."
                         + " A node that is a container keeps its boot ID when it restarts."
                         + c.tainted().map(n -> " The node stays out of service. " + FenceTaint.byHand(n)).orElse(""))
-                : decided(c.attempts(), Verdict.MethodSucceeded, fenced(attempt));
+                : decided(c.attempts(), Verdict.MethodSucceeded, fenced(attempt) + note);
     }
 
     private static String fenced(Attempt attempt) {

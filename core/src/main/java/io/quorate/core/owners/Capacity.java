@@ -1,16 +1,20 @@
 package io.quorate.core.owners;
 
 import io.quorate.core.record.Lists;
+import io.quorate.core.record.NodeRecord;
 import io.quorate.core.state.GroupState;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.ObservedPod;
 import io.quorate.core.state.Surroundings.Rival;
 import io.quorate.core.step.Refusal;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -21,17 +25,55 @@ public final class Capacity {
 
     public static final String NO_ROOM = "NoRoom";
     private static final long THOUSANDTHS = 1000;
+    private static final Pattern BYTES = Pattern.compile("memory|ephemeral-storage|hugepages-.*");
+    private static final List<String> SUFFIXES = List.of("", "Ki", "Mi", "Gi", "Ti", "Pi");
 
     private Capacity() {}
 
     /** What the group's pods ask of a node, all together. */
     public static Map<String, Long> asked(List<ObservedPod> pods) {
+        return total(pods, Map.of());
+    }
+
+    /** Returns what the group would request of another node, where its pods are created from the current templates. */
+    static Map<String, Long> askedNext(GroupState state) {
+        return total(state.pods(), state.surroundings().nextPods().requests());
+    }
+
+    /**
+     * Returns a resource of which the next node has too little if all groups of the active node that list it move there. They
+     * fail over at the same time, and each one counts on the same free capacity.
+     */
+    public static Optional<String> contested(GroupState state, ObservedNode active, ObservedNode next) {
+        if (next.room().free().isEmpty()) {
+            return Optional.empty();
+        }
+        var listing = next.record().map(NodeRecord::groups).orElse(List.of());
+        for (var ask : askedNext(state).entrySet()) {
+            long total = ask.getValue();
+            for (var other : active.record().map(NodeRecord::allocations).orElse(List.of())) {
+                if (!other.groupUid().equals(state.declared().uid())
+                        && Collections.binarySearch(listing, other.group()) >= 0) {
+                    total += other.requests().getOrDefault(ask.getKey(), 0L);
+                }
+            }
+            if (total > next.room().free().getOrDefault(ask.getKey(), Long.MAX_VALUE)) {
+                return Optional.of(ask.getKey());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Map<String, Long> total(List<ObservedPod> pods, Map<String, Map<String, Long>> replacements) {
         var largest = new TreeMap<String, Map<String, Long>>();
         for (var pod : pods) {
             if (pod.wanted()) {
                 pod.requests().forEach((what, amount) -> largest
                         .computeIfAbsent(pod.resource(), r -> new TreeMap<>()).merge(what, amount, Math::max));
             }
+        }
+        if (!replacements.isEmpty()) {
+            largest.putAll(replacements);
         }
         var sum = new TreeMap<String, Long>();
         largest.values().forEach(one -> one.forEach((what, amount) -> sum.merge(what, amount, Long::sum)));
@@ -54,9 +96,11 @@ public final class Capacity {
                 return Optional
                         .of(Refusal.passing("Start on " + node.name(), NO_ROOM,
                                 "Node " + node.name() + " has too little " + ask.getKey() + ": the group requests "
-                                        + amount(ask.getValue()) + ", and the node has " + amount(free) + " free"
+                                        + amount(ask.getKey(), ask.getValue(), RoundingMode.UP) + ", and the node has "
+                                        + amount(ask.getKey(), free, RoundingMode.DOWN) + " free"
                                         + (ask.getValue() <= free
-                                                ? ", with " + amount(kept) + " reserved for higher-priority groups ("
+                                                ? ", with " + amount(ask.getKey(), kept, RoundingMode.UP)
+                                                        + " reserved for higher-priority groups ("
                                                         + rivals.stream().map(Rival::group)
                                                                 .collect(Collectors.joining(", "))
                                                         + ")."
@@ -66,8 +110,13 @@ public final class Capacity {
         return Optional.empty();
     }
 
-    private static String amount(long thousandths) {
-        return BigDecimal.valueOf(thousandths).divide(BigDecimal.valueOf(THOUSANDTHS))
-                .stripTrailingZeros().toPlainString();
+    /** Formats an amount as in a manifest: bytes with a binary suffix, and other resources as a plain number. */
+    private static String amount(String resource, long thousandths, RoundingMode rounding) {
+        var units = BigDecimal.valueOf(thousandths).divide(BigDecimal.valueOf(THOUSANDTHS));
+        var power = BYTES.matcher(resource).matches() ? Math.max(0, units.toBigInteger().bitLength() - 1) / 10 : 0;
+        return power == 0
+                ? units.stripTrailingZeros().toPlainString()
+                : units.divide(BigDecimal.TWO.pow(10 * power), 1, rounding).stripTrailingZeros().toPlainString()
+                        + SUFFIXES.get(power);
     }
 }

@@ -245,6 +245,28 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
                 .isPresent();
     }
 
+    /**
+     * Returns whether the instance's machine was replaced, and the group accepts that as evidence. A Node with another UID shows that
+     * the old Node object was deleted, even if the operator never saw the name missing.
+     */
+    public boolean replacementIsEvidence(Instance instance) {
+        var uid = instance.machine().nodeUid();
+        return replaced(instance)
+                && (declared().accepts(Evidence.Kind.Unfenced) || declared().accepts(Evidence.Kind.NodeDeleted)
+                        && !uid.isEmpty() && !uid.equals(state.node(instance.node()).machine().nodeUid()));
+    }
+
+    /**
+     * Returns whether the node was recorded as down, and has not sent a heartbeat since this operator connected. Nothing is decided
+     * on that, but the status must not report the node as healthy.
+     */
+    public boolean stillDown(String node) {
+        var seen = state.node(node);
+        return seen != null && state.standing(node) == NodeHealth.UNPROVEN && seen.record()
+                .filter(r -> r.recovery() == NodeRecord.Recovery.DOWN && r.bootId().equals(seen.machine().bootId()))
+                .isPresent();
+    }
+
     /** Whether a fence of this node's present boot may be believed: silent, and declared off while it was. */
     public boolean declaredOff(ObservedNode node) {
         return declared().accepts(Evidence.Kind.OutOfService) && node.exists() && node.silent(state.grace())

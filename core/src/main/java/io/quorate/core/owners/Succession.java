@@ -34,7 +34,7 @@ public final class Succession {
 
     static List<Owner> of(GroupState state, GroupRecord record, List<String> list) {
         var owners = new ArrayList<Owner>();
-        var asked = Capacity.asked(state.pods());
+        var asked = Capacity.askedNext(state);
         for (var name : list) {
             owners.add(owner(state, record, state.node(name), asked));
         }
@@ -203,7 +203,8 @@ public final class Succession {
 
     /**
      * The owner to become active, of those that can: as a relocation asks, then one that no fence may yet switch off,
-     * then one that does not flap, then one where the group has not failed lately, then with the fewest preferred
+     * then one that does not flap, then one where the group has not failed lately, then one without a
+     * {@code PreferNoSchedule} taint, then with the fewest preferred
      * constraints not kept, then by policy.
      */
     static Optional<String> choice(GroupState state, GroupRecord record, List<Owner> owners) {
@@ -215,6 +216,7 @@ public final class Succession {
                 .thenComparingInt(n -> state.node(n).struck().isPresent() ? 1 : 0)
                 .thenComparingInt(n -> FlappingBackoff.of(state, n, "").isPresent() ? 1 : 0)
                 .thenComparingInt(n -> FailureBackoff.of(state, record, n, "").isPresent() ? 1 : 0)
+                .thenComparingInt(n -> state.node(n).room().softTaints().isEmpty() ? 0 : 1)
                 .thenComparingInt(n -> Constraints.unkept(state, state.node(n)))
                 .thenComparingInt(n -> leastLoaded ? state.node(n).room().load() : 0);
         return owners.stream().filter(o -> o.takeOver() == Owner.TakeOver.READY).map(Owner::node).min(order);
@@ -248,12 +250,23 @@ public final class Succession {
         if (setback.isPresent() && FailureBackoff.of(state, record, chosen, what).isEmpty()) {
             return setback.get();
         }
+        var softTaint = softTaint(state, node, what);
+        if (softTaint.isPresent() && softTaint(state, chosen, what).isEmpty()) {
+            return softTaint.get();
+        }
         if (Constraints.unkept(state, state.node(chosen)) < Constraints.unkept(state, state.node(node))) {
             return Refusal.of(what, "LessPreferred",
                     "Node " + chosen + " satisfies more of the preferred constraints.");
         }
         return Refusal.of(what, "MoreLoaded", "Other pods request " + percent(state, node) + " of " + node + " and "
                 + percent(state, chosen) + " of " + chosen + ".");
+    }
+
+    /** Returns why other owners are preferred if the node has a {@code PreferNoSchedule} taint. */
+    public static Optional<Refusal> softTaint(GroupState state, String node, String what) {
+        return Lists.find(state.node(node).room().softTaints(), _ -> true)
+                .map(taint -> Refusal.passing(what, "LessPreferred",
+                        "Node " + node + " has the taint " + taint + ", so other owners are preferred."));
     }
 
     /** Why nothing is started there while another owner can serve. */

@@ -28,10 +28,7 @@ public final class Remedies {
                         + " stopped; its finalizer may have been removed by hand. "
                 : "";
         if (s.replaced(instance)) {
-            return "A different machine now has the name " + node
-                    + " and cannot report on the old one. Make sure that the machine with system UUID "
-                    + instance.machine().systemUuid() + " is powered off, then remove the entry of " + instance.pod()
-                    + " from the group's record.";
+            return afterReplacement(s, instance);
         }
         if (s.online(node) && s.pod(instance).filter(ObservedPod::endedByUnknown).isPresent()) {
             return why
@@ -86,6 +83,22 @@ public final class Remedies {
                                 + " their votes, the group fails over automatically. If it does not, make"
                         : "Power off " + node + ". Make")
                         + " sure that the machine is off, then run " + String.join(" or ", ways) + ".";
+    }
+
+    private static String afterReplacement(Situation s, Instance instance) {
+        var pod = s.pod(instance);
+        var confirmable = s.declared().accepts(Evidence.Kind.Attested) && !instance.machine().bootId().isEmpty()
+                && (pod.isPresent() || instance.state() == Instance.State.STOPPING);
+        var delete = pod.filter(p -> !p.deleted())
+                .map(p -> "`kubectl -n " + s.declared().namespace() + " delete pod " + p.name()
+                        + " --wait=false` and ")
+                .orElse("");
+        return "A different machine now has the name " + instance.node()
+                + " and cannot report on the old one. Make sure that the machine with system UUID "
+                + instance.machine().systemUuid() + " is powered off, then "
+                + (confirmable
+                        ? "run " + delete + "`" + confirm(instance) + "`."
+                        : "remove the entry of " + instance.pod() + " from the group's record.");
     }
 
     /** Whether it is not for Quorate to delete it, though nothing else would begin its end. */

@@ -124,8 +124,7 @@ public final class Settlement {
         var started = s.pod(instance).filter(p -> Lists.any(p.containers(), ObservedContainer::everStarted))
                 .isPresent();
         return !s.state().surroundings().testimony().lease().sealedByHolder() && s.outlives(instance.node())
-                && (started || !s.silent(instance.node()))
-                && Fencing.deadline(s, instance).filter(t -> t.isAfter(s.state().now())).isPresent();
+                && (started || !s.silent(instance.node())) && hasTimeToStop(s, instance);
     }
 
     private static Instance ofNode(Situation s, Instance instance, Optional<ObservedPod> pod, ObservedNode node) {
@@ -133,13 +132,32 @@ public final class Settlement {
         if (fence.isPresent()) {
             return instance.stopped(proof(s, fence.get().kind(), fence.get().name()));
         }
-        if (s.lost(node.name()) && s.declared().accepts(Evidence.Kind.Unfenced)) {
+        if ((s.lost(node.name()) || s.replaced(instance)) && s.declared().accepts(Evidence.Kind.Unfenced)) {
             return instance.stopped(proof(s, Evidence.Kind.Unfenced, ""));
         }
-        if (node.exists() && !same(node, instance) || !s.lost(node.name())) {
-            return instance;
+        if (s.replaced(instance)) {
+            return afterReplacement(s, instance, pod);
         }
-        return declaredOff(s, instance, pod, node);
+        return s.lost(node.name()) ? declaredOff(s, instance, pod, node) : instance;
+    }
+
+    /**
+     * The pod is bound to the node's name, so the new machine may have started it too. That is ruled out if the deletion was
+     * recorded before the replacement, or once the new kubelet reports the pod as stopped. Only the old machine is then in doubt.
+     */
+    private static Instance afterReplacement(Situation s, Instance instance, Optional<ObservedPod> pod) {
+        if (instance.state() != Instance.State.STOPPING) {
+            return pod.filter(StopProof::shows).flatMap(ObservedPod::deletedAt)
+                    .filter(_ -> !instance.machine().bootId().isEmpty())
+                    .map(at -> instance.stopping(at, instance.machine().bootId())).orElse(instance);
+        }
+        return s.replacementIsEvidence(instance) && !hasTimeToStop(s, instance)
+                ? instance.stopped(proof(s, Evidence.Kind.NodeDeleted, instance.node()))
+                : instance;
+    }
+
+    private static boolean hasTimeToStop(Situation s, Instance instance) {
+        return Fencing.deadline(s, instance).filter(t -> t.isAfter(s.state().now())).isPresent();
     }
 
     /**
@@ -157,8 +175,7 @@ public final class Settlement {
             return instance.stopped(proof(s, Evidence.Kind.OutOfService, node.name() + "/" + boot));
         }
         // A kubelet that lives, though somebody deleted its Node, stops the pod in this time and says so.
-        var time = Fencing.deadline(s, instance).filter(t -> t.isAfter(s.state().now()));
-        return !node.exists() && time.isEmpty() && s.declared().accepts(Evidence.Kind.NodeDeleted)
+        return !node.exists() && !hasTimeToStop(s, instance) && s.declared().accepts(Evidence.Kind.NodeDeleted)
                 ? instance.stopped(proof(s, Evidence.Kind.NodeDeleted, node.name()))
                 : instance;
     }

@@ -20,9 +20,11 @@ import io.quorate.core.rules.Failback;
 import io.quorate.core.rules.Failover;
 import io.quorate.core.rules.OwnerChange;
 import io.quorate.core.rules.Revocation;
+import io.quorate.core.rules.ScheduledRuns;
 import io.quorate.core.rules.StartBlockers;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.spec.QuorumPolicy;
+import io.quorate.core.spec.Resource;
 import io.quorate.core.state.NodeHealth;
 import io.quorate.core.state.ObservedContainer;
 import io.quorate.core.state.ObservedNode;
@@ -54,14 +56,14 @@ final class Conditions {
         this.stall = StalledCondition.of(s, doubts);
     }
 
-    static List<Condition> of(Situation s, List<Doubt> doubts, List<Shown> shown) {
-        return new Conditions(s, doubts, shown).all();
+    static List<Condition> of(Situation s, List<Doubt> doubts, List<Shown> shown, Condition readyToFailOver) {
+        return new Conditions(s, doubts, shown).all(readyToFailOver);
     }
 
-    private List<Condition> all() {
+    private List<Condition> all(Condition readyToFailOver) {
         var rest = new ArrayList<>(List.of(quorate(), aside(active()), exclusive(), suspended(), stalled()));
         rest.addFirst(ready(rest));
-        rest.add(ReadyToFailOver.condition(s));
+        rest.add(readyToFailOver);
         return List.copyOf(rest);
     }
 
@@ -103,17 +105,23 @@ final class Conditions {
         if (held.isEmpty()) {
             return inactive();
         }
-        if (s.lost(held.get().node())) {
+        if (s.lost(held.get().node()) || s.stillDown(held.get().node())) {
             var answer = s.record().unsettled().isEmpty() ? Answer.FALSE : Answer.UNKNOWN;
             return new Condition("Active", answer, "NodeSilent",
-                    Sentences.join(s.state().standing(held.get().node()).describe(held.get().node()), paused(),
+                    Sentences.join(s.state().standing(held.get().node()).describe(held.get().node()),
+                            FailoverProgress.downSince(s, s.state().node(held.get().node())), paused(),
                             Failover.refusal(s).filter(r -> !r.reason().equals("EvidenceMissing"))
                                     .map(Refusal::message).orElse("")));
         }
         return gravest().map(this::underWay).or(() -> onUnreadyNode(held.get().node()))
                 .or(() -> unreportedExit(held.get().node())).orElseGet(() -> new Condition(
                         "Active", Answer.TRUE, "InstancesReady",
-                        podNames() + (shown.size() > 1 ? " are ready on " : " is ready on ") + held.get().node() + "."
+                        podNames()
+                                + (shown.size() > 1 && Lists
+                                        .filter(shown, r -> !r.pod().isEmpty() && r.state().equals("Ready")).size() > 1
+                                                ? " are ready on "
+                                                : " is ready on ")
+                                + held.get().node() + "."
                                 + Failover.refusal(s)
                                         .or(() -> ClaimReview.urgent(s) ? ClaimReview.refusal(s) : Optional.empty())
                                         .or(() -> Failback.waits(s))
@@ -151,7 +159,7 @@ final class Conditions {
     private String podNames() {
         var names = "";
         for (var resource : shown) {
-            if (!resource.pod().isEmpty()) {
+            if (!resource.pod().isEmpty() && resource.state().equals("Ready")) {
                 names = names.isEmpty() ? resource.pod() : names + ", " + resource.pod();
             }
         }
@@ -217,32 +225,8 @@ final class Conditions {
         return s.declared().run() == Declaration.Run.PAUSED ? StartBlockers.PAUSED : "";
     }
 
-    /** Says which pods may still be running, and what happens next. */
     private String awaitingProof() {
-        var next = s.successor().filter(_ -> s.record().held().isEmpty() && managed()).map(
-                n -> "The group does not start again until the stop is proven; the next owner is " + n + ".");
-        return Sentences.join(doubted(s, doubts), next.orElse(""), fencing());
-    }
-
-    private boolean managed() {
-        return s.declared().run() == Declaration.Run.ALWAYS && !s.declared().deleting() && s.quorum().yes();
-    }
-
-    /**
-     * Names the fences in progress while nobody has to intervene. Their attempts are left out, because each would cost
-     * a status write during the failover.
-     */
-    private String fencing() {
-        if (doubts.isEmpty() || stall.isPresent() || !managed()) {
-            return "";
-        }
-        var fences = doubts.stream()
-                .filter(d -> s.node(d.instance().node()).filter(n -> Fencing.underWay(s, n, d.instance())).isPresent())
-                .flatMap(d -> d.fence()
-                        .map(f -> "Fencing of " + d.instance().node() + " is in progress (see NodeFence " + f + ").")
-                        .stream())
-                .distinct().toList();
-        return fences.isEmpty() ? "" : Sentences.join(fences) + " No action is needed.";
+        return FailoverProgress.describe(s, doubts, stall.isPresent());
     }
 
     /**
@@ -254,11 +238,17 @@ final class Conditions {
         for (var resource : s.declared().resources()) {
             var one = Lists.find(shown, x -> x.resource().equals(resource.name()))
                     .orElse(new Shown(resource.name(), "None", "", "", "", ""));
-            if (!one.state().equals("Ready") && !(runs && resource.workload() && Sequence.done(s, resource))) {
+            if (!one.state().equals("Ready") && !(runs && resource.workload() && Sequence.done(s, resource))
+                    && !(ScheduledRuns.isOnTrack(s, resource) && !one.state().equals("InDoubt")
+                            && othersRun(resource))) {
                 return Optional.of(one);
             }
         }
         return Optional.empty();
+    }
+
+    private boolean othersRun(Resource resource) {
+        return Lists.any(s.record().unsettled(), i -> !i.resource().equals(resource.name()));
     }
 
     private Condition underWay(Shown resource) {
@@ -284,7 +274,8 @@ final class Conditions {
                         Sentences.join(resource.pod() + " on " + node + " is not ready" + why,
                                 unmoved, stays(resource, node), lame(node)))
                 : no("Active", "Starting",
-                        Sentences.join(resource.pod() + " is starting on " + node + why, unmoved, lame(node)));
+                        Sentences.join(FailoverProgress.origin(s), resource.pod() + " is starting on " + node + why,
+                                unmoved, lame(node)));
     }
 
     /** What would move it, where the group does not say how long it may take. */
@@ -414,7 +405,7 @@ final class Conditions {
 
     private Condition stalled() {
         return stall.map(r -> new Condition("Stalled", Answer.TRUE, r.reason(), r.message()))
-                .orElseGet(() -> no("Stalled", "NoPersonNeeded", fencing()));
+                .orElseGet(() -> no("Stalled", "NoPersonNeeded", ""));
     }
 
     /**

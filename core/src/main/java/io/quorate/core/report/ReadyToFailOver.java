@@ -15,6 +15,7 @@ import io.quorate.core.rules.Revocation;
 import io.quorate.core.rules.StartBlockers;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.spec.QuorumPolicy;
+import io.quorate.core.state.NextPods;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.step.Refusal;
 import io.quorate.core.voting.VotingConfig;
@@ -22,65 +23,98 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Whether the group would outlive the loss of any one owner without a person, and if not, of which. */
-final class ReadyToFailOver {
+/**
+ * Whether the group would outlive the loss of any one owner without a person, and if not, of which.
+ *
+ * @param nextNode see {@link Report#nextNode}
+ */
+record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
 
     private static final String TYPE = "ReadyToFailOver";
 
-    private ReadyToFailOver() {}
-
-    static Condition condition(Situation s) {
+    static ReadyToFailOver of(Situation s) {
         var active = s.record().held().map(Claim::node);
+        var leavingFor = FailoverProgress.nextNode(s);
         if (active.isEmpty()) {
-            return new Condition(TYPE, Answer.FALSE, "NotActive", "");
+            return new ReadyToFailOver(new Condition(TYPE, Answer.FALSE, "NotActive",
+                    leavingFor.map(n -> "The group starts next on " + n + ".").orElse("")), leavingFor);
         }
+        var impossible = groupObstacle(s, active.get());
+        if (impossible.isPresent()) {
+            return new ReadyToFailOver(impossible.get(), leavingFor);
+        }
+        var then = s.without(active.get());
+        return StartBlockers.afterwards(then)
+                .map(refusal -> new ReadyToFailOver(blocked(then, active.get(), refusal), Optional.empty()))
+                .orElseGet(() -> new ReadyToFailOver(withSuccessor(s, then, s.state().node(active.get())),
+                        then.successor()));
+    }
+
+    /** Returns what prevents a failover whichever owner would be next. */
+    private static Optional<Condition> groupObstacle(Situation s, String active) {
         if (s.declared().run() != Declaration.Run.ALWAYS) {
-            return new Condition(TYPE, Answer.FALSE,
+            return Optional.of(new Condition(TYPE, Answer.FALSE,
                     s.declared().run() == Declaration.Run.PAUSED ? "Paused" : "Stopped",
-                    "The group does not fail over because spec.run is not Always.");
+                    "The group does not fail over because spec.run is not Always."));
         }
         var pending = OwnerChange.refusal(s);
         if (pending.isPresent()) {
-            return new Condition(TYPE, Answer.FALSE, pending.get().reason(), pending.get().message());
+            return Optional.of(new Condition(TYPE, Answer.FALSE, pending.get().reason(), pending.get().message()));
         }
         if (!s.quorum().yes()) {
-            return new Condition(TYPE, Answer.FALSE, "NotQuorate", s.quorum().words());
+            return Optional.of(new Condition(TYPE, Answer.FALSE, "NotQuorate", s.quorum().words()));
         }
         var fatal = s.quorum().spare()
                 ? List.<String>of()
                 : Lists.filter(s.list(), n -> !Quorum.without(s.state(), s.list(), n).yes());
         if (!fatal.isEmpty()) {
-            return new Condition(TYPE, Answer.FALSE, "NoMargin",
+            return Optional.of(new Condition(TYPE, Answer.FALSE, "NoMargin",
                     "The group would lose quorum if " + String.join(" or ", fatal) + " failed."
-                            + DeletedOwners.remedy(s).map(r -> " " + r).orElse("") + twoNodes(s));
+                            + DeletedOwners.remedy(s).map(r -> " " + r).orElse("") + twoNodes(s)));
         }
-        if (s.state().surroundings().vitalToControlPlane().contains(active.get())) {
-            return new Condition(TYPE, Answer.FALSE, "ControlPlaneAtRisk", "If " + active.get()
+        if (s.state().surroundings().vitalToControlPlane().contains(active)) {
+            return Optional.of(new Condition(TYPE, Answer.FALSE, "ControlPlaneAtRisk", "If " + active
                     + " failed, the API server would fail with it, and nothing could start elsewhere. Run the group on another node,"
-                    + " or give the control plane three nodes.");
+                    + " or give the control plane three nodes."));
         }
-        var then = s.without(active.get());
-        var inTheWay = StartBlockers.afterwards(then);
-        if (inTheWay.isPresent()) {
-            return blocked(then, active.get(), inTheWay.get());
-        }
+        return Optional.empty();
+    }
+
+    private static Condition withSuccessor(Situation s, Situation then, ObservedNode node) {
         var refusing = s.state().surroundings().refusing();
         if (refusing.isPresent()) {
-            return new Condition(TYPE, Answer.FALSE, NextPod.REFUSED, "If " + active.get()
-                    + " failed, the API server would reject the replacement pod: " + refusing.get());
+            return new Condition(TYPE, Answer.FALSE, NextPod.REFUSED,
+                    "If " + node.name() + " failed, the API server would reject the replacement pod: "
+                            + refusing.get());
         }
-        var node = s.state().node(active.get());
-        return proof(s, node).map(p -> new Condition(TYPE, Answer.TRUE, "SuccessorReady",
-                "If " + node.name() + " fails, the group starts on " + then.successor().orElse("") + " once "
-                        + node.name() + p + "."))
+        return proof(s, node).map(p -> promise(s, then, node, p))
                 .or(() -> awaitsAgent(s)
                         ? Optional.of(new Condition(TYPE, Answer.UNKNOWN, "Starting",
                                 "The agent on " + node.name()
                                         + " has not reported yet whether it can self-fence the group's pods."))
                         : Optional.empty())
-                .orElseGet(() -> new Condition(TYPE, Answer.FALSE, "NoFencing", "If " + active.get()
+                .orElseGet(() -> new Condition(TYPE, Answer.FALSE, "NoFencing", "If " + node.name()
                         + " failed, an administrator would have to confirm that it is powered off. "
                         + remedy(node.fencer()) + votes(s)));
+    }
+
+    private static Condition promise(Situation s, Situation then, ObservedNode node, String proof) {
+        var successor = then.successor().orElse("");
+        var risks = successor.isEmpty()
+                ? List.<NextPods.Risk>of()
+                : FailoverRisks.of(s, node, s.state().node(successor));
+        if (!risks.isEmpty()) {
+            return new Condition(TYPE, Answer.UNKNOWN, risks.getFirst().reason().name(),
+                    Sentences.join("If " + node.name() + " fails, the group tries "
+                            + successor + " once " + node.name() + proof + ".",
+                            Sentences.join(risks.stream().map(NextPods.Risk::message).toList())));
+        }
+        return new Condition(TYPE, Answer.TRUE, "SuccessorReady",
+                "If " + node.name() + " fails, the group starts on " + successor
+                        + " once " + node.name() + proof + "."
+                        + (FailoverRisks.choiceMayChange(then)
+                                ? " It may choose another owner if other groups move first."
+                                : ""));
     }
 
     /** The agent reports a pod, as guarded or not, only after the kubelet has mounted its volume. */

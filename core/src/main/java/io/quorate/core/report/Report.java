@@ -12,7 +12,6 @@ import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
 import io.quorate.core.rules.StartBlockers;
-import io.quorate.core.spec.Declaration;
 import io.quorate.core.spec.Resource;
 import io.quorate.core.state.ObservedFence;
 import io.quorate.core.state.ObservedPod;
@@ -32,10 +31,12 @@ import java.util.Optional;
  * @param resources each part of the group, and its state in one word
  * @param doubts instances that may still run where they should not, with what would settle them
  * @param asked how each relocation stands
+ * @param nextNode the owner on which the group would start now if it left its node, or on which it is about to start
+ * @param heldPods the gated pods that the group never starts
  */
 public record Report(Optional<String> activeNode, long epoch, Quorum quorum, List<Owner> owners,
         List<Avoidance> avoided, List<Shown> resources, List<Doubt> doubts, List<Asked> asked, List<Decision> history,
-        Optional<Recovery> recovery, List<Condition> conditions) {
+        Optional<Recovery> recovery, List<Condition> conditions, Optional<String> nextNode, List<HeldPod> heldPods) {
 
     /** A resource, its instance if it has one, and its state in one word of the API. */
     public record Shown(String resource, String state, String pod, String podUid, String reason, String message) {}
@@ -46,6 +47,9 @@ public record Report(Optional<String> activeNode, long epoch, Quorum quorum, Lis
      * @param fence the NodeFence that covers it
      */
     public record Doubt(Instance instance, List<String> accepts, Optional<String> fence) {}
+
+    /** A gated pod that waits until a user changes something, with the cause and the remedy. */
+    public record HeldPod(String name, String uid, String message) {}
 
     /** How a relocation stands. */
     public record Asked(String relocation, Relocations.Phase phase, String message) {}
@@ -66,6 +70,12 @@ public record Report(Optional<String> activeNode, long epoch, Quorum quorum, Lis
         asked = List.copyOf(asked);
         history = List.copyOf(history);
         conditions = List.copyOf(conditions);
+        heldPods = List.copyOf(heldPods);
+    }
+
+    public Report withConditions(List<Condition> next) {
+        return new Report(activeNode, epoch, quorum, owners, avoided, resources, doubts, asked, history, recovery, next,
+                nextNode, heldPods);
     }
 
     /** The condition of this type. */
@@ -84,13 +94,27 @@ public record Report(Optional<String> activeNode, long epoch, Quorum quorum, Lis
         var doubts = doubts(s);
         var shown = new ArrayList<Shown>();
         s.declared().resources().forEach(r -> shown(s, r).ifPresent(shown::add));
-        var conditions = Conditions.of(s, doubts, shown);
+        var failover = ReadyToFailOver.of(s);
+        var conditions = Conditions.of(s, doubts, shown, failover.condition());
         // The status is one of the places that keep the epoch from falling: no lost or unreadable record resets it.
         var epoch = Math.max(s.record().epoch(), s.floor());
         return new Report(s.record().held().map(Claim::node), epoch, s.quorum(), s.owners(),
                 avoided(s), shown, doubts,
                 RelocationAnswers.of(s), s.record().history(),
-                s.declared().recovery().map(r -> Recovery.of(s.record().history(), r)), conditions);
+                s.declared().recovery().map(r -> Recovery.of(s.record().history(), r)), conditions, failover.nextNode(),
+                heldPods(s));
+    }
+
+    private static List<HeldPod> heldPods(Situation s) {
+        var held = new ArrayList<HeldPod>();
+        for (var pod : s.state().pods()) {
+            if (pod.gate() && !pod.deleted()
+                    && (pod.aside().isPresent() || !StartBlockers.declared(s, pod.resource()))) {
+                held.add(new HeldPod(pod.name(), pod.uid(), pod.aside().orElseGet(() -> Waiting.undeclared(pod))));
+            }
+        }
+        held.sort(Comparator.comparing(HeldPod::name));
+        return held;
     }
 
     private static List<Doubt> doubts(Situation s) {
@@ -140,7 +164,8 @@ public record Report(Optional<String> activeNode, long epoch, Quorum quorum, Lis
         if (pod.get().gate() && !pod.get().deleted()) {
             return false;
         }
-        return s.lost(instance.node()) || !s.record().rightful(instance) || pod.get().deleted() || s.replaced(instance)
+        return s.lost(instance.node()) || s.stillDown(instance.node()) || !s.record().rightful(instance)
+                || pod.get().deleted() || s.replaced(instance)
                 || s.doubled(instance);
     }
 

@@ -17,6 +17,7 @@ import io.quorate.core.rules.Unready;
 import io.quorate.core.rules.WorkloadFailure;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.Heartbeat;
+import io.quorate.core.state.NextPods;
 import io.quorate.core.state.NodeHealth;
 import io.quorate.core.state.Recorded;
 import io.quorate.core.step.Refusal;
@@ -146,6 +147,12 @@ public final class RequeueAfter {
     }
 
     private void objects() {
+        // Jobs are not watched.
+        for (var resource : s.state().surroundings().nextPods().scheduled()) {
+            if (s.state().workload(resource) instanceof Workload.Valid) {
+                in(WAITING);
+            }
+        }
         for (var resource : s.declared().resources()) {
             if (!resource.workload()) {
                 in(Sequence.ready(s, resource) ? WAITING : FOR_OBJECTS);
@@ -165,6 +172,7 @@ public final class RequeueAfter {
         }
         // A fence that nobody says to wait for any more is given up.
         return !report.fences().isEmpty() || s.state().surroundings().refusing().isPresent()
+                || Lists.any(s.state().surroundings().nextPods().risks(), r -> r.reason() == NextPods.Reason.PodRefused)
                 || s.declared().run() == Declaration.Run.ALWAYS
                         && (report.condition("Ready").answer() != Report.Answer.TRUE
                                 || report.condition("Active").answer() != Report.Answer.TRUE);

@@ -22,6 +22,7 @@ import io.quorate.core.rules.NextPod;
 import io.quorate.core.rules.OwnerChange;
 import io.quorate.core.rules.Revocation;
 import io.quorate.core.rules.StartBlockers;
+import io.quorate.core.rules.StartLoop;
 import io.quorate.core.rules.Stopping;
 import io.quorate.core.rules.WorkloadFailure;
 import io.quorate.core.spec.Declaration;
@@ -81,7 +82,7 @@ final class StalledCondition {
         return expression(s).or(() -> pending(s)).or(() -> gone(s)).or(() -> fence(s, doubts)).or(() -> lost(s))
                 .or(() -> unnamed(s))
                 .or(() -> refused(s)).or(() -> unplaced(s))
-                .or(() -> avoided(s))
+                .or(() -> avoided(s)).or(() -> StartLoop.stuck(s))
                 .or(() -> window(s))
                 .or(() -> constraints(s));
     }
@@ -134,8 +135,8 @@ final class StalledCondition {
         }
         var lost = doubts.stream().map(Doubt::instance)
                 // What no node has taken yet needs no proof but its deletion.
-                .filter(i -> !s.revocable(i))
-                .filter(i -> s.pod(i).isEmpty() || s.lost(i.node()) || s.replaced(i)
+                .filter(i -> !s.revocable(i) && !awaitsReplacementEvidence(s, i))
+                .filter(i -> s.pod(i).isEmpty() || s.lost(i.node()) || s.stillDown(i.node()) || s.replaced(i)
                         || Fencing.overdue(s, i))
                 .filter(i -> s.node(i.node()).filter(n -> n.fencer() != ObservedNode.Fencer.PERSON
                         && Fencing.underWay(s, n, i)).isEmpty())
@@ -144,7 +145,13 @@ final class StalledCondition {
         var waits = s.declared().run() == Declaration.Run.PAUSED || !s.quorum().yes();
         return lost.isEmpty() || waits && !s.declared().deleting()
                 ? Optional.empty()
-                : refuse("FenceNeeded", Conditions.doubted(s, doubts) + " " + remedies(s, lost));
+                : refuse("FenceNeeded", Sentences.join(FailoverProgress.doubts(s, doubts), remedies(s, lost),
+                        FailoverProgress.destination(s)));
+    }
+
+    private static boolean awaitsReplacementEvidence(Situation s, Instance instance) {
+        return s.replacementIsEvidence(instance) && s.pod(instance).filter(ObservedPod::deleted).isPresent()
+                && !Fencing.overdue(s, instance);
     }
 
     /** The group's node is lost, and nothing could follow before somebody changes something. */
@@ -184,6 +191,11 @@ final class StalledCondition {
                 .anyMatch(
                         f -> f.state() == ObservedFence.State.FAILED || f.state() == ObservedFence.State.CONTRADICTED);
         var asked = node.fencer() == ObservedNode.Fencer.PERSON;
+        if (s.stillDown(node.name())) {
+            return s.provable(node) && !failed && !asked || s.guarded(node)
+                    || node.outOfService() == OutOfService.UNCONTRADICTED
+                            && s.declared().accepts(Evidence.Kind.OutOfService);
+        }
         return s.declaredOff(node) || s.lost(node.name()) && s.provable(node) && !failed && !asked
                 || Revocation.applies(s, node) && !fenceIsOnlyRemedy(s, node) || Sealing.awaitsVoters(s, node)
                 || s.agentAloneIsLost(node) && !Fencing.overdue(s, instance)

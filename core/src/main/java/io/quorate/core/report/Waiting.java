@@ -4,6 +4,7 @@ import io.quorate.core.owners.Situation;
 import io.quorate.core.proof.Remedies;
 import io.quorate.core.rules.StartBlockers;
 import io.quorate.core.rules.Stopping;
+import io.quorate.core.state.ObservedPod;
 import io.quorate.core.step.Refusal;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +25,7 @@ public final class Waiting {
                         "The next pod waits for proof that " + Remedies.names(earlier) + " stopped."));
             } else if (!StartBlockers.declared(s, pod.resource())) {
                 all.add(Refusal.of("Start of " + pod.resource(), StartBlockers.UNKNOWN_RESOURCE,
-                        pod.name() + " belongs to resource " + pod.resource()
-                                + ", which is not listed in spec.resources."));
+                        undeclared(pod)));
             }
         }
         for (var instance : s.record().unsettled()) {
@@ -34,5 +34,9 @@ public final class Waiting {
                             p.name() + " keeps running until the resources that depend on it have stopped.")));
         }
         return all;
+    }
+
+    static String undeclared(ObservedPod pod) {
+        return pod.name() + " belongs to resource " + pod.resource() + ", which is not listed in spec.resources.";
     }
 }

@@ -11,6 +11,7 @@ import io.quorate.core.record.Evidence;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.ReleaseReason;
+import io.quorate.core.state.NextPods;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.step.Refusal;
 import java.util.Optional;
@@ -81,7 +82,7 @@ public final class ClaimReview {
     private static GroupRecord online(Situation s, Claim claim, ObservedNode node) {
         var record = s.record();
         if (!node.machine().sameMachine(claim.machine())) {
-            return idle(s) ? release(s, ReleaseReason.MachineReplaced) : record;
+            return idle(s) || survivesReplacement(s) ? release(s, ReleaseReason.MachineReplaced) : record;
         }
         var unfit = movable(s)
                 // The scheduler would say so, only later.
@@ -95,6 +96,12 @@ public final class ClaimReview {
         return WorkloadFailure.of(s, node.name()).filter(t -> t.stays(s).isEmpty()).map(WorkloadFailure::left)
                 .or(() -> planned(s, claim))
                 .orElse(node.machine().equals(claim.machine()) ? record : record.withClaim(claim.on(node.machine())));
+    }
+
+    /** Returns whether the pods of a replaced machine can be proven stopped and started again without an administrator. */
+    private static boolean survivesReplacement(Situation s) {
+        return !Lists.any(s.record().unsettled(), i -> !s.revocable(i) && !s.replacementIsEvidence(i)) && !s.bare()
+                && StartBlockers.anywhere(s).isEmpty();
     }
 
     /** Whether somebody else is about to reboot the claimed node, or to switch it off. */
@@ -125,10 +132,12 @@ public final class ClaimReview {
 
     /** A node that is failing is left all the same: the webhook may be one of its pods, and a stop in good order is worth more. */
     private static Optional<Refusal> refused(Situation s) {
-        return s.state().surroundings().refusing()
-                .filter(_ -> !urgent(s) && s.record().held().map(Claim::node).filter(s::online).isPresent())
-                .map(why -> Refusal.of("Start", NextPod.REFUSED,
-                        "The API server would reject the replacement pod: " + why));
+        var around = s.state().surroundings();
+        return around.refusing().map(
+                why -> Refusal.of("Start", NextPod.REFUSED, "The API server would reject the replacement pod: " + why))
+                .or(() -> Lists.find(around.nextPods().risks(), r -> r.reason() == NextPods.Reason.ReconcileFailed)
+                        .map(r -> Refusal.of("Start", r.reason().name(), r.message())))
+                .filter(_ -> !urgent(s) && s.record().held().map(Claim::node).filter(s::online).isPresent());
     }
 
     /** Why a move that is due is not made, or a node not left on which the group fails. */

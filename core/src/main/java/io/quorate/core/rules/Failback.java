@@ -39,6 +39,7 @@ public final class Failback {
                 .filter(n -> unkept(s, n) <= unkept(s, active))
                 .min(Comparator
                         .<String>comparingInt(n -> FailureBackoff.of(s.state(), s.record(), n, "").isPresent() ? 1 : 0)
+                        .thenComparingInt(n -> s.state().node(n).room().softTaints().isEmpty() ? 0 : 1)
                         .thenComparingInt(n -> unkept(s, n)));
     }
 
@@ -118,6 +119,10 @@ public final class Failback {
         var failed = FailureBackoff.of(s.state(), s.record(), target, what);
         if (failed.isPresent()) {
             return failed;
+        }
+        var softTaint = Succession.softTaint(s.state(), target, what);
+        if (softTaint.isPresent()) {
+            return softTaint;
         }
         var again = s.record().history().stream().findFirst()
                 .filter(d -> d.left().filter(ReleaseReason.Failback::equals).isPresent() && d.from().equals(d.to()))

@@ -4,9 +4,11 @@ import io.quorate.core.owners.Situation;
 import io.quorate.core.proof.Remedies;
 import io.quorate.core.proof.Settlement;
 import io.quorate.core.record.Claim;
+import io.quorate.core.record.ClaimMessages;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
+import io.quorate.core.state.ObservedPod;
 import io.quorate.core.step.Change;
 import io.quorate.core.step.Step;
 import java.util.List;
@@ -86,12 +88,32 @@ public final class RecordUpdate {
                     Remedies.names(alive)
                             + " had been recorded as stopped but may still be running. New proof of the stop is needed."));
         }
+        var misplaced = Lists.find(changed, i -> before.instance(i.podUid())
+                .filter(b -> !b.node().isEmpty() && !b.node().equals(i.node())).isPresent());
+        if (misplaced.isPresent()) {
+            return Optional.of(write(next, Change.Misplaced, StartLoop.misplacement(misplaced.get(),
+                    before.instance(misplaced.get().podUid()).orElseThrow().node())));
+        }
         var told = turned(before, settled);
         return Optional.of(told.isEmpty()
                 ? write(next, Change.Located,
                         "The group's record now has the current node and boot of " + Remedies.names(changed) + ".")
-                : write(next, Lists.any(told, Instance::settled) ? Change.Evidence : Change.Deletion,
-                        told.stream().map(RecordUpdate::proof).collect(Collectors.joining(" "))));
+                : stops(s, next, told));
+    }
+
+    private static List<Step> stops(Situation s, GroupRecord next, List<Instance> stopping) {
+        var message = stopping.stream().map(RecordUpdate::proof).collect(Collectors.joining(" "));
+        var stopped = Lists.filter(stopping, Instance::settled);
+        if (Lists.any(stopped, i -> s.pod(i).filter(ObservedPod::evicted).isPresent() && next.rightful(i)
+                && StartBlockers.serves(s, i.node()))) {
+            return write(next, Change.Evicted, message
+                    + " It was evicted, but an eviction does not move the group: the next pod starts"
+                    + " on the same node. To move the group, cordon the node or create a Relocation. If a descheduler evicts the pod, exclude pods with the label quorate.io/group from its policy.");
+        }
+        var routine = !Lists.any(stopping,
+                i -> s.pod(i).filter(s.state().surroundings().nextPods()::isCompletedRun).isEmpty());
+        return write(next, stopped.isEmpty() ? Change.Deletion : routine ? Change.ScheduledRun : Change.Evidence,
+                message);
     }
 
     /** Instances of which another state is known than before. */

@@ -245,7 +245,8 @@ public final class StartBlockers {
                             + " are waiting at the scheduling gate, but only one pod may"
                             + " start. Scale the workload down to one replica."));
         }
-        return otherGates(what(resource), pods.getFirst()).or(() -> unserved(s, what(resource)));
+        return otherGates(what(resource), pods.getFirst()).or(() -> unserved(s, what(resource)))
+                .or(() -> StartLoop.backoff(s, resource.name(), what(resource)));
     }
 
     private static String what(Resource resource) { return WHAT + " of " + resource.name(); }

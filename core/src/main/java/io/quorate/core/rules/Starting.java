@@ -6,6 +6,7 @@ import io.quorate.core.owners.Situation;
 import io.quorate.core.proof.Sequence;
 import io.quorate.core.record.Allocation;
 import io.quorate.core.record.Claim;
+import io.quorate.core.record.ClaimMessages;
 import io.quorate.core.record.Decision;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
@@ -83,8 +84,9 @@ public final class Starting {
         }
         var node = s.state().node(target.get());
         if (held.isPresent()) {
-            return List.of(new Step.WriteRecord(made(s, pruned(s).admit(instance(s, pod, held.get()))),
-                    Change.Admitted, "Pod " + pod.name() + " is admitted to start on " + node.name() + "."));
+            return List.of(new Step.WriteRecord(made(s, pruned(s, failedStarts(s)).admit(instance(s, pod, held.get()))),
+                    ScheduledRuns.includes(s.state(), resource.name()) ? Change.ScheduledRun : Change.Admitted,
+                    "Pod " + pod.name() + " is admitted to start on " + node.name() + "."));
         }
         return claim(s, node, why(s, node.name()), List.of(pod));
     }
@@ -122,7 +124,8 @@ public final class Starting {
         var entry = new Decision(epoch, now, why.action(), before.map(Claim::node).orElse(""), node.name(),
                 why.reason(),
                 proof.map(e -> e.kind().name()).orElse(""), times(s));
-        var next = pruned(s).withInstances(i -> i.settled() ? i : i.adopted(epoch, now)).decided(claim, entry);
+        var next = pruned(s, List.of()).withInstances(i -> i.settled() ? i : i.adopted(epoch, now)).decided(claim,
+                entry);
         for (var pod : pods) {
             next = next.admit(instance(s, pod, claim));
         }
@@ -246,9 +249,14 @@ public final class Starting {
         return pod.admitted(claim.node(), claim.machine(), claim.epoch(), s.state().now());
     }
 
-    /** Settled instances leave with the next decision, once their objects are gone. */
-    private static GroupRecord pruned(Situation s) {
+    private static List<Instance> failedStarts(Situation s) {
+        return s.declared().workloads().stream().flatMap(r -> StartLoop.failedStarts(s, r.name()).stream()).toList();
+    }
+
+    /** Settled instances leave with the next decision, once their objects are gone, unless they are to be kept. */
+    private static GroupRecord pruned(Situation s, List<Instance> kept) {
         return s.record().withInstances(
-                s.record().instances().stream().filter(i -> !i.settled() || s.pod(i).isPresent()).toList());
+                s.record().instances().stream().filter(i -> !i.settled() || s.pod(i).isPresent() || kept.contains(i))
+                        .toList());
     }
 }

@@ -30,7 +30,9 @@ public record WorkloadFailure(ReleaseReason reason, String resource, GroupRecord
 
     public static Optional<WorkloadFailure> of(Situation s, String node) {
         return stuck(s, node).or(() -> shut(s, node)).or(() -> failing(s, node)).or(() -> slow(s))
-                .or(() -> unready(s));
+                .or(() -> unready(s))
+                .or(() -> StartLoop.exhausted(s)
+                        .map(i -> unready(s, i, ReleaseReason.StartTimeout, "in any of several short-lived attempts")));
     }
 
     /** From when on it counts that the scheduler finds no place for a pod. */

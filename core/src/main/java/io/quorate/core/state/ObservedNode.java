@@ -42,8 +42,10 @@ public record ObservedNode(String name, boolean exists, Machine machine, Heartbe
      * @param load how much of the node is requested by others: 0 nothing, 1000 all
      * @param barriers what keeps the group's pods from being scheduled there: volumes and labels; in words
      * @param taints which they do not tolerate; in words
+     * @param softTaints the {@code PreferNoSchedule} taints that they do not tolerate
      */
-    public record Room(Map<String, Long> free, int load, List<String> barriers, List<String> taints) {
+    public record Room(Map<String, Long> free, int load, List<String> barriers, List<String> taints,
+            List<String> softTaints) {
 
         public static final Room AMPLE = new Room(Map.of(), 0, List.of(), List.of());
 
@@ -51,6 +53,12 @@ public record ObservedNode(String name, boolean exists, Machine machine, Heartbe
             free = Map.copyOf(free);
             barriers = List.copyOf(barriers);
             taints = List.copyOf(taints);
+            softTaints = List.copyOf(softTaints);
+        }
+
+        /** Describes a node without {@code PreferNoSchedule} taints. */
+        public Room(Map<String, Long> free, int load, List<String> barriers, List<String> taints) {
+            this(free, load, barriers, taints, List.of());
         }
     }
 

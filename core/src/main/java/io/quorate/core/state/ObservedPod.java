@@ -30,6 +30,7 @@ import java.util.OptionalLong;
  * @param requests what it asks of a node, in thousandths of each resource's unit
  * @param aside gated, and not the one that the group runs: why, and what would help
  * @param awaited by whose finalizers its object is kept, beside Quorate's own
+ * @param evicted whether it was deleted through the Eviction API
  */
 public record ObservedPod(String resource, String name, String uid, String resourceVersion, Optional<String> node,
         boolean gate,
@@ -40,7 +41,7 @@ public record ObservedPod(String resource, String name, String uid, String resou
         Duration notReadyFor, boolean unschedulable,
         String trouble,
         int restarts,
-        boolean stale, Map<String, Long> requests, Optional<String> aside, List<String> awaited) {
+        boolean stale, Map<String, Long> requests, Optional<String> aside, List<String> awaited, boolean evicted) {
 
     /** Pod phase. */
     public enum Phase {
@@ -59,14 +60,14 @@ public record ObservedPod(String resource, String name, String uid, String resou
         return new ObservedPod(resource, name, uid, resourceVersion, node, gate, otherGates, held, heldNow, epoch,
                 Optional.of(end), forced, phase, phaseByKubelet, containers, ready, notReadyFor, unschedulable, trouble,
                 restarts,
-                stale, requests, aside, awaited);
+                stale, requests, aside, awaited, evicted);
     }
 
     /** The same, not ready for so long. */
     public ObservedPod notReadyFor(Duration time) {
         return new ObservedPod(resource, name, uid, resourceVersion, node, gate, otherGates, held, heldNow, epoch,
                 deletedAt, forced, phase, phaseByKubelet, containers, ready, time, unschedulable, trouble, restarts,
-                stale, requests, aside, awaited);
+                stale, requests, aside, awaited, evicted);
     }
 
     /** Returns a copy with another explanation of why the pod makes no progress. */
@@ -75,14 +76,14 @@ public record ObservedPod(String resource, String name, String uid, String resou
                 deletedAt, forced,
                 phase, phaseByKubelet, containers, ready, notReadyFor, unschedulable, explanation, restarts, stale,
                 requests, aside,
-                awaited);
+                awaited, evicted);
     }
 
     /** The same at the gate, where the group does not run it. */
     public ObservedPod setAside(String why) {
         return new ObservedPod(resource, name, uid, resourceVersion, node, gate, otherGates, held, heldNow, epoch,
                 deletedAt, forced, phase, phaseByKubelet, containers, ready, notReadyFor, unschedulable, trouble,
-                restarts, stale, requests, Optional.of(why), awaited);
+                restarts, stale, requests, Optional.of(why), awaited, evicted);
     }
 
     /** As the record knows it from before its gate opens. */
@@ -96,7 +97,7 @@ public record ObservedPod(String resource, String name, String uid, String resou
         return new ObservedPod(resource, name, uid, resourceVersion, Optional.empty(), true, List.of(), false, false,
                 OptionalLong.empty(), Optional.empty(), false, Phase.PENDING, false, List.of(), false, Duration.ZERO,
                 false, "", 0,
-                false, requests, Optional.empty(), List.of());
+                false, requests, Optional.empty(), List.of(), false);
     }
 
     public boolean deleted() { return deletedAt.isPresent(); }

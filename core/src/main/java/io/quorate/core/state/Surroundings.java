@@ -27,10 +27,11 @@ import java.util.Set;
 public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Readiness> sufficient,
         Optional<CalendarWindow> window, Map<String, Other> others, List<Rival> rivals, List<Relocation> relocations,
         AgentObservations testimony, Map<String, String> shared, Optional<String> wrong, Optional<String> refusing,
-        Set<String> vitalToControlPlane) {
+        Set<String> vitalToControlPlane, NextPods nextPods) {
 
     public static final Surroundings NONE = new Surroundings(Map.of(), Map.of(), Optional.empty(), Map.of(), List.of(),
-            List.of(), AgentObservations.NONE, Map.of(), Optional.empty(), Optional.empty(), Set.of());
+            List.of(), AgentObservations.NONE, Map.of(), Optional.empty(), Optional.empty(), Set.of(),
+            NextPods.UNKNOWN);
 
     /**
      * A verdict of somebody else, with its reason.
@@ -67,12 +68,13 @@ public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Read
      * @param ready whether it is ready there
      * @param nodes its owners
      * @param constraints what it asks of others in turn
+     * @param readyToFailOver whether it would survive the loss of any one of its owners
      */
     public record Other(boolean exists, Optional<String> node, boolean ready, int priority, List<String> nodes,
-            List<Constraint> constraints) {
+            List<Constraint> constraints, boolean readyToFailOver) {
 
         /** A group that is not there. */
-        public static final Other NONE = new Other(false, Optional.empty(), false, 0, List.of(), List.of());
+        public static final Other NONE = new Other(false, Optional.empty(), false, 0, List.of(), List.of(), false);
 
         public Other {
             nodes = List.copyOf(nodes);
@@ -109,6 +111,6 @@ public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Read
     /** With the answers to what the quorum by expression asks; a question that could not be answered is left out of the table. */
     public Surroundings answering(Map<Set<String>, Readiness> verdicts, Optional<String> problem) {
         return new Surroundings(objects, verdicts, window, others, rivals, relocations, testimony, shared,
-                problem.or(() -> wrong), refusing, vitalToControlPlane);
+                problem.or(() -> wrong), refusing, vitalToControlPlane, nextPods);
     }
 }

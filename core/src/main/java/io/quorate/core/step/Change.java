@@ -18,7 +18,13 @@ public enum Change {
     /** What the record calls stopped may run. */
     Contradicted,
     /** An instance is on another node, or in another boot, than the record said. */
-    Located, ApplicationFailed, Rebooted, Started,
+    Located,
+    /** A pod was bound to another node than the one that it was pinned to. */
+    Misplaced,
+    /** An evicted pod has stopped, and its replacement starts on the same node. */
+    Evicted,
+    /** A CronJob's pod is admitted, or has succeeded. */
+    ScheduledRun, ApplicationFailed, Rebooted, Started,
     /** Its nodes say that they halt it without votes, or are about to be told that they need none. */
     Votes, WithoutVotes,
     /** A Job has done its work, or does not count for that any more. */
@@ -46,11 +52,13 @@ public enum Change {
 
     /** Whether an event tells of it: of the others the next one does, or the status. */
     public boolean told() {
-        return this != Created && this != Deletion && this != Started && this != Votes && this != Finished;
+        return this != Created && this != Deletion && this != Started && this != Votes && this != Finished
+                && this != ScheduledRun;
     }
 
     /** Whether somebody ought to look into it. */
     public boolean warning() {
-        return this == Rebuilt || this == Contradicted || this == ApplicationFailed || this == WithoutVotes;
+        return this == Rebuilt || this == Contradicted || this == ApplicationFailed || this == WithoutVotes
+                || this == Misplaced || this == Evicted;
     }
 }

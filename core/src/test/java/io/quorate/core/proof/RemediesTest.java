@@ -52,7 +52,7 @@ class RemediesTest {
         assertThat(remedy(LOST.formatted("", "online, another machine")))
                 .contains("A different machine now has the name n1",
                         "system UUID system-n1 is powered off")
-                .doesNotContain("confirm-stopped", "taint");
+                .contains("confirm-stopped n1 --boot-id boot-1").doesNotContain("taint");
     }
 
     @Test

@@ -102,5 +102,7 @@ class ReadyToFailOverTest {
                 """).reason()).isEqualTo("Paused");
     }
 
-    private static Condition condition(String text) { return ReadyToFailOver.condition(Situation.of(Given.of(text))); }
+    private static Condition condition(String text) {
+        return ReadyToFailOver.of(Situation.of(Given.of(text))).condition();
+    }
 }

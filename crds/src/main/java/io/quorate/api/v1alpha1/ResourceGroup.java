@@ -29,6 +29,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "Home", jsonPath = ".status.homeNode", type = Type.STRING, priority = 1)
 @AdditionalPrinterColumn(name = "Run", jsonPath = ".spec.run", type = Type.STRING, priority = 1)
 @AdditionalPrinterColumn(name = "Margin", jsonPath = ".status.quorum.margin", type = Type.INTEGER, priority = 1)
+@AdditionalPrinterColumn(name = "Next", jsonPath = ".status.nextNode", type = Type.STRING, priority = 1)
 @AdditionalPrinterColumn(name = "Message", jsonPath = ".status.conditions[?(@.type==\"Ready\")].message", type = Type.STRING, priority = 1)
 public class ResourceGroup extends CustomResource<ResourceGroupSpec, ResourceGroupStatus> implements Namespaced {
 

@@ -365,7 +365,8 @@ public final class ControlPlane implements AutoCloseable {
         var home = dir.resolve("home").toString();
         return Command.run(line,
                 Map.of("KUBECONFIG", kubeconfig.toString(), "HOME", home, "HELM_CACHE_HOME", home + "/helm/cache",
-                        "HELM_CONFIG_HOME", home + "/helm/config", "HELM_DATA_HOME", home + "/helm/data"));
+                        "HELM_CONFIG_HOME", home + "/helm/config", "HELM_DATA_HOME", home + "/helm/data",
+                        "PATH", options.binaries().kubectl().getParent() + ":" + System.getenv("PATH")));
     }
 
     public Path stages() {

@@ -39,7 +39,7 @@ public final class KwokNode implements AutoCloseable {
     private final String name;
     private final Duration leaseRenewal;
     private final Map<String, String> labels;
-    private final String systemUuid = UUID.randomUUID().toString();
+    private String systemUuid = UUID.randomUUID().toString();
     private String bootId = "";
     private volatile Set<String> ended = Set.of();
     private volatile boolean hanging;
@@ -107,6 +107,12 @@ public final class KwokNode implements AutoCloseable {
      */
     public synchronized void boot() {
         boot(UUID.randomUUID().toString());
+    }
+
+    /** Boots a different machine under this node's name. */
+    public synchronized void bootReplacement() {
+        systemUuid = UUID.randomUUID().toString();
+        boot();
     }
 
     /** Starts a node that was on before as one that is a container: it has the boot id of its host, which was never off. */

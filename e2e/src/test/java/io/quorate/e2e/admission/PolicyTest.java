@@ -203,7 +203,6 @@ class PolicyTest {
         refused(scene, "spec.nodeName", "run", "bound", "--image=none", "--labels=quorate.io/group=db",
                 "--overrides={\"spec\":{\"nodeName\":\"$1\"}}");
         refused(scene, "a new pod must not have quorate.io/stop-proof", "run", "held", "--image=none",
-                "--labels=quorate.io/group=db",
                 "--overrides={\"metadata\":{\"finalizers\":[\"quorate.io/stop-proof\"]}}");
         refused(scene, "a new pod must not have quorate.io/epoch", "run", "stamped", "--image=none",
                 "--annotations=quorate.io/epoch=9");

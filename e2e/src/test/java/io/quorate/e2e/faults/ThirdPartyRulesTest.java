@@ -2,7 +2,6 @@ package io.quorate.e2e.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Sampled;
@@ -59,7 +58,7 @@ class ThirdPartyRulesTest {
     @Sampled(affectedBy = Area.OPERATOR)
     void a_group_starts_and_fails_over_where_pods_must_have_limits(Scene scene) {
         scene.create(CEILING);
-        awaitRejection(scene, "maximum memory", "run", "other", "--image=none", "--dry-run=server");
+        scene.awaitRejection("maximum memory", "run", "other", "--image=none", "--dry-run=server");
         var operator = scene
                 .active(Scene.STATEFUL_SET.replace("image: none", "image: none, resources: {limits: {memory: 1Mi}}"));
 
@@ -67,9 +66,7 @@ class ThirdPartyRulesTest {
         operator.close();
         scene.operator();
         scene.awaitRenewals(2);
-        scene.node(1).crash();
-        scene.awaitReason("Stalled", "FenceNeeded");
-        scene.declareOff(1);
+        scene.loseNode(1);
 
         scene.awaitActive(2);
     }
@@ -79,11 +76,9 @@ class ThirdPartyRulesTest {
     void a_group_fails_over_although_a_newer_policy_rejects_updates_of_its_old_pod(Scene scene) {
         scene.active(Scene.STATEFUL_SET);
         scene.create(NEWER_POLICY.formatted(scene.pod().getMetadata().getUid()));
-        awaitRejection(scene, "no longer allowed", "annotate", "pod", "db-0", "a=b", "--dry-run=server");
+        scene.awaitRejection("no longer allowed", "annotate", "pod", "db-0", "a=b", "--dry-run=server");
 
-        scene.node(1).crash();
-        scene.awaitReason("Stalled", "FenceNeeded");
-        scene.declareOff(1);
+        scene.loseNode(1);
 
         scene.awaitActive(2);
         scene.kubectl("delete", "validatingadmissionpolicybinding,validatingadmissionpolicy", "$0");
@@ -115,9 +110,7 @@ class ThirdPartyRulesTest {
             scene.until("the group reports the error",
                     s -> s.group().getStatus().toString().contains("Licence site cannot be read"));
             assertThat(scene.pod()).matches(Scene::ready);
-            scene.node(1).crash();
-            scene.awaitReason("Stalled", "FenceNeeded");
-            scene.declareOff(1);
+            scene.loseNode(1);
             scene.awaitReason("Exclusive", "NoOtherInstance");
         } finally {
             scene.kubectl("patch", "crd", "licences.$0.example.com", "--type=merge", "-p",
@@ -126,10 +119,5 @@ class ThirdPartyRulesTest {
 
         scene.awaitActive(2);
         scene.kubectl("delete", "crd/licences.$0.example.com", "clusterrole/$0-licences");
-    }
-
-    private static void awaitRejection(Scene scene, String message, String... command) {
-        scene.until("the API server answers: " + message,
-                s -> String.valueOf(catchThrowable(() -> s.kubectl(command))).contains(message));
     }
 }

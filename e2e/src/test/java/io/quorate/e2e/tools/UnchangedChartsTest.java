@@ -3,12 +3,14 @@ package io.quorate.e2e.tools;
 import static io.quorate.e2e.fixture.Scene.GROUP;
 import static io.quorate.e2e.fixture.Scene.as;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.sampling.Area;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +85,32 @@ class UnchangedChartsTest {
         scene.awaitReason("postgresql", "Active", "NoWorkload");
         assertThat(scene.pod()).matches(Scene::ready).matches(p -> p.getMetadata().getFinalizers().isEmpty())
                 .returns(scene.node(3).name(), p -> p.getSpec().getNodeName());
+    }
+
+    @Test
+    void the_post_renderer_adds_the_label_and_the_advice_for_a_rolling_update_works(Scene scene) {
+        var chart = Path.of("src/test/resources/charts/board").toAbsolutePath().toString();
+        var upgrade = List.of("upgrade", "--install", "board", chart, "--namespace", scene.namespace(),
+                "--post-renderer", "quorate-label",
+                "--post-renderer-args", "Deployment/db", "--post-renderer-args", "db");
+        scene.plane().helm("plugin", "install", Path.of("../examples/helm-post-renderer").toAbsolutePath().toString());
+        scene.create(GROUP);
+        scene.operator();
+
+        scene.plane().helm(upgrade.toArray(String[]::new));
+        assertThat(scene.awaitReason("Stalled", "InvalidWorkload")).contains("values of Helm release board",
+                "maxSurge: 0 and maxUnavailable: 1");
+
+        scene.plane()
+                .helm(Stream
+                        .concat(upgrade.stream(),
+                                Stream.of("--set",
+                                        "strategy.rollingUpdate.maxSurge=0,strategy.rollingUpdate.maxUnavailable=1"))
+                        .toArray(String[]::new));
+        scene.awaitActive(1);
+        assertThatThrownBy(() -> scene.plane().helm(
+                upgrade.stream().map(arg -> arg.replace("Deployment/db", "Deployment/typo")).toArray(String[]::new)))
+                .hasMessageContaining("typo");
     }
 
     /** Waits until helm says that all is ready. */

@@ -1,20 +1,16 @@
-package io.quorate.core.rules;
-
-import io.quorate.core.record.Claim;
-import io.quorate.core.record.Decision;
-import io.quorate.core.record.ReleaseReason;
+package io.quorate.core.record;
 
 /** The event texts for a new or a released claim. Each ends with the reason that the record stores. */
-final class ClaimMessages {
+public final class ClaimMessages {
 
     private ClaimMessages() {}
 
-    static String claimed(Decision decision) {
+    public static String claimed(Decision decision) {
         return action(decision) + " under epoch " + decision.epoch() + cause(decision) + " (" + decision.reason()
                 + ").";
     }
 
-    static String released(Claim claim) {
+    public static String released(Claim claim) {
         return "The group released its claim on " + claim.node()
                 + claim.left().map(why -> because(why, claim.node())).orElse("") + " (" + claim.reason()
                 + ").";
@@ -36,7 +32,7 @@ final class ClaimMessages {
     }
 
     /** Empty for a reason that another version has stored. */
-    private static String cause(Decision decision) {
+    public static String cause(Decision decision) {
         return switch (decision.reason()) {
             case "FirstEligibleOwner" -> " because it is the first eligible owner";
             case "QuorumRestored" -> " because quorum is restored";

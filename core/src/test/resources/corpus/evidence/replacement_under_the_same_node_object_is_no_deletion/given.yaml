@@ -1,0 +1,11 @@
+story: "Another machine has taken over the Node object, which was never deleted."
+group: {nodes: [n202, n208, n214], accepts: [NodeDeleted, Attested]}
+nodes:
+  n202: online, another machine, boot 2
+record:
+  epoch: 1
+  claim: released n202 because NodeSilent
+  instances:
+  - db-0 on n202, stopping in boot 1
+pods:
+  db-0: on n202, held, epoch 1, deleted 5m ago, running

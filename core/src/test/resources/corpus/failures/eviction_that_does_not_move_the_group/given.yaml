@@ -1,0 +1,9 @@
+story: "A descheduler has evicted the pod from a healthy node."
+group: {nodes: [n202, n208, n214]}
+record:
+  epoch: 1
+  claim: held n202
+  instances:
+  - db-0 on n202
+pods:
+  db-0: on n202, held, epoch 1, evicted, deleted, failed by kubelet

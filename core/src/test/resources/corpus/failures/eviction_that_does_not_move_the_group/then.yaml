@@ -1,0 +1,26 @@
+steps:
+  - write group record: "Evicted: db-0 on n202 is proven stopped (evidence: StopProof). It was evicted, but an eviction does not move the group: the next pod starts on the same node. To move the group, cordon the node or create a Relocation. If a descheduler evicts the pod, exclude pods with the label quorate.io/group from its policy."
+    epoch: 1
+    owners: "n202, n208, n214"
+    claim: held n202 in boot-1 because FirstEligibleOwner
+    instances:
+      - "db-0 on n202, epoch 1, stopped by StopProof"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
+active: "n202, epoch 1"
+resources:
+  - "main: db-0 Stopping"
+conditions:
+  Ready: FALSE Stopping — db-0 on n202 is being stopped.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Stopping — db-0 on n202 is being stopped.
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (online).
+  Suspended: FALSE Quorate
+  Stalled: FALSE NoPersonNeeded
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
+votes:
+  n202: "counted, ACTIVE Claimed"
+  n208: "counted, READY Eligible"
+  n214: "counted, READY Eligible"
+in doubt:
+  - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
+look again: 15s

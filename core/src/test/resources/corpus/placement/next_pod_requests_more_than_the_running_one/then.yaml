@@ -1,0 +1,18 @@
+steps: []
+verdict: YES — The group has 3 of 3 owners online and needs 2.
+active: "n202, epoch 1"
+resources:
+  - "main: db-0 Ready"
+conditions:
+  Ready: TRUE Active — The group is active on n202 under epoch 1.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
+  Suspended: FALSE Quorate
+  Stalled: FALSE NoPersonNeeded
+  ReadyToFailOver: "FALSE NoSuccessor — If n202 failed, no other owner could take over. Node n208 has too little memory: the group requests 8Gi, and the node has 6Gi free. Node n214 has too little memory: the group requests 8Gi, and the node has 953.6Mi free."
+votes:
+  n202: "counted, ACTIVE Claimed"
+  n208: "counted, DELAYED NoRoom — Node n208 has too little memory: the group requests 8Gi, and the node has 6Gi free."
+  n214: "counted, DELAYED NoRoom — Node n214 has too little memory: the group requests 8Gi, and the node has 953.6Mi free."
+look again: on the next event

@@ -1,0 +1,27 @@
+steps:
+  - write node record n214: reserving capacity for epoch 2
+    is: up in boot-1
+    groups:
+      - shop/orders-db
+    allocations:
+      - shop/orders-db epoch 2
+verdict: YES — The group has 3 of 3 owners online and needs 2.
+active: "nowhere, epoch 1"
+resources:
+  - "main: db-0 Waiting"
+conditions:
+  Ready: FALSE Starting — db-0 is being released from the scheduling gate.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — db-0 is being released from the scheduling gate.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
+  Suspended: FALSE Quorate
+  Stalled: FALSE NoPersonNeeded
+  ReadyToFailOver: FALSE NotActive — The group starts next on n214.
+votes:
+  n202: "counted, IMPOSSIBLE Cordoned — Node n202 is cordoned: it counts toward quorum, but the group does not start there."
+  n208: "counted, READY Eligible"
+  n214: "counted, READY Eligible"
+not done:
+  - "Start on n208: LessPreferred — Node n208 has the taint reboot:PreferNoSchedule, so other owners are preferred."
+  - "Start on n202: Cordoned — Node n202 is cordoned: it counts toward quorum, but the group does not start there."
+look again: 15s

@@ -1,0 +1,19 @@
+steps: []
+verdict: YES — The group has 3 of 3 owners online and needs 2.
+active: "n202, epoch 1"
+resources:
+  - "main: db-0 Ready"
+  - "cron: cron-1 Starting — cron ImagePullBackOff"
+conditions:
+  Ready: FALSE Starting — cron-1 is starting on n202 (cron ImagePullBackOff).
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — cron-1 is starting on n202 (cron ImagePullBackOff).
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
+  Suspended: FALSE Quorate
+  Stalled: FALSE NoPersonNeeded
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
+votes:
+  n202: "counted, ACTIVE Claimed"
+  n208: "counted, READY Eligible"
+  n214: "counted, READY Eligible"
+look again: 15s

@@ -1,0 +1,66 @@
+package io.quorate.simulation;
+
+import io.quorate.core.report.Report;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Powers off a node on which a group is {@code ReadyToFailOver}, and checks that each such group starts where it said. */
+final class FailoverPromise {
+
+    private static final int ROUNDS = 60;
+
+    private final World world;
+    private final SimulatedOperator operator;
+    private final Runnable round;
+
+    /** @param round advances the time by a few seconds, and reconciles */
+    FailoverPromise(World world, SimulatedOperator operator, Runnable round) {
+        this.world = world;
+        this.operator = operator;
+        this.round = round;
+    }
+
+    void check() {
+        // The periodic reconciliation brings the free capacity up to date.
+        List.copyOf(world.server.groups.keySet()).forEach(operator::resync);
+        var promises = new TreeMap<String, Report>();
+        world.server.groups.keySet().stream()
+                .filter(g -> operator.report(g).condition("ReadyToFailOver").answer() == Report.Answer.TRUE)
+                .forEach(g -> promises.put(g, operator.report(g)));
+        if (promises.isEmpty()) {
+            return;
+        }
+        var node = promises.firstEntry().getValue().activeNode().orElseThrow();
+        promises.values().removeIf(report -> !report.activeNode().orElseThrow().equals(node));
+        world.tell(() -> node + " loses power, and " + promises.keySet() + " have promised to fail over");
+        world.occurred.add(Fault.PROMISED_FAILOVER);
+        world.power.makeReliable();
+        world.machines.get(node).power(false);
+        var pending = new TreeSet<>(promises.keySet());
+        for (var left = ROUNDS; left > 0 && !pending.isEmpty(); left--) {
+            round.run();
+            world.tell(world::words);
+            pending.removeIf(group -> hasStartedElsewhere(group, node, promises.get(group)));
+        }
+        Judge.hold(pending.isEmpty(),
+                () -> "6 (progress): " + pending.first() + " promised '" + message(promises.get(pending.first()))
+                        + "', but reports " + operator.report(pending.first()).condition("Ready"));
+    }
+
+    private boolean hasStartedElsewhere(String group, String lost, Report promise) {
+        var running = world.machines.values().stream()
+                .filter(m -> !m.node.equals(lost) && m.running(world.millis).anyMatch(c -> c.group.equals(group)))
+                .map(m -> m.node).findFirst();
+        Judge.hold(
+                running.isEmpty() || running.equals(promise.nextNode())
+                        || message(promise).contains("may choose another owner"),
+                () -> "6 (progress): " + group + " promised '" + message(promise) + "', but runs on "
+                        + running.orElseThrow());
+        return running.isPresent();
+    }
+
+    private static String message(Report report) {
+        return report.condition("ReadyToFailOver").message();
+    }
+}
