@@ -792,10 +792,6 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
-    - jsonPath: .status.nextNode
-      name: Next
-      priority: 1
-      type: string
     - jsonPath: .status.activeNode
       name: Active
       type: string
@@ -826,6 +822,10 @@ spec:
       name: Margin
       priority: 1
       type: integer
+    - jsonPath: .status.nextNode
+      name: Next
+      priority: 1
+      type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message
       name: Message
       priority: 1
@@ -834,7 +834,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: A ResourceGroup runs at most one instance of a workload on one
-          of the listed nodes, and moves it to another one when that node is lost.
+          of its nodes, and moves it to another one when that node is lost.
         properties:
           apiVersion:
             description: 'The API version of this object: quorate.io/v1alpha1.'
@@ -845,7 +845,8 @@ spec:
           metadata:
             type: object
           spec:
-            description: The desired behavior of the group. Only nodes is required.
+            description: The desired behavior of the group. Only one of nodes and
+              owners is required.
             properties:
               constraints:
                 description: Ordering and placement constraints relative to other
@@ -1066,6 +1067,12 @@ spec:
                     required:
                     - limit
                     type: object
+                  blockDrain:
+                    description: Whether a drain of the active node waits while no
+                      other owner can take over. Defaults to true with spec.owners,
+                      and to false with spec.nodes. It has no effect with the policy
+                      Never, or unless spec.run is Always.
+                    type: boolean
                   gracePeriod:
                     default: 20s
                     description: 'How long a node must miss its heartbeats, or be
@@ -1171,7 +1178,7 @@ spec:
               nodes:
                 description: 'The owners: the names of 2 to 32 nodes on which the
                   group may run, in order of preference. The first one is the home
-                  node. Quote names that look like numbers.'
+                  node. Quote names that look like numbers. Set either nodes or owners.'
                 items:
                   description: The name of a node, as kubectl get nodes shows it.
                   maxLength: 240
@@ -1204,6 +1211,104 @@ spec:
                         1s to 24h, such as 20s or 1m30s'
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('1s') && duration(self) <= duration('24h')
+                type: object
+              owners:
+                description: Lets Quorate choose the owners by label, and replace
+                  those that leave the cluster. Use this instead of nodes if node
+                  names change, as in managed node pools. status.owners lists the
+                  current owners.
+                properties:
+                  count:
+                    default: 3
+                    description: 'How many owners the group has: 3 to 9.'
+                    maximum: 9
+                    minimum: 3
+                    type: integer
+                  replaceAfter:
+                    default: 5m
+                    description: 'How long an owner may be down before it is replaced:
+                      1m to 24h. An owner that is cordoned, about to be removed or
+                      deleted is replaced at once.'
+                    maxLength: 16
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'spec.owners.replaceAfter: must be a duration from
+                        1m to 24h, such as 10m or 1h30m'
+                      rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
+                        duration(self) >= duration('1m') && duration(self) <= duration('24h')
+                  selector:
+                    description: Selects the nodes that may become owners. It must
+                      not be empty.
+                    properties:
+                      matchExpressions:
+                        description: Label requirements. The node must meet all of
+                          them.
+                        items:
+                          properties:
+                            key:
+                              description: The key of the label.
+                              maxLength: 317
+                              minLength: 1
+                              type: string
+                            operator:
+                              description: In, NotIn, Exists or DoesNotExist.
+                              enum:
+                              - DoesNotExist
+                              - Exists
+                              - In
+                              - NotIn
+                              maxLength: 16
+                              minLength: 1
+                              type: string
+                            values:
+                              description: The label values. Required with In and
+                                NotIn.
+                              items:
+                                maxLength: 63
+                                minLength: 0
+                                type: string
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - key
+                          - operator
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'spec.owners.selector.matchExpressions[].values:
+                              is required with In and NotIn, and not allowed with
+                              any other operator'
+                            rule: (self.operator in ['In', 'NotIn']) == (has(self.values)
+                              && self.values.size() > 0)
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      matchLabels:
+                        additionalProperties:
+                          maxLength: 63
+                          minLength: 0
+                          type: string
+                        description: Labels that the node must have, with these values.
+                        maxProperties: 64
+                        type: object
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'spec.owners.selector: needs matchLabels or matchExpressions;
+                        to select all nodes, use matchLabels: {kubernetes.io/os: linux}'
+                      rule: has(self.matchLabels) && size(self.matchLabels) > 0 ||
+                        has(self.matchExpressions) && size(self.matchExpressions)
+                        > 0
+                  spreadBy:
+                    default: topology.kubernetes.io/zone
+                    description: A node label. New owners are preferably chosen so
+                      that their values of this label differ.
+                    maxLength: 317
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be the key of a node label, such as topology.kubernetes.io/zone
+                      rule: self.matches(r'^([a-z0-9][-.a-z0-9]*/)?[A-Za-z0-9][-._A-Za-z0-9]*$')
+                required:
+                - selector
                 type: object
               priority:
                 default: 0
@@ -1470,21 +1575,48 @@ spec:
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('0s') && duration(self) <= duration('1h')
                 type: object
-            required:
-            - nodes
             type: object
             x-kubernetes-validations:
             - message: 'spec.quorum.minimumOnline: must not exceed the number of spec.nodes'
-              rule: '!has(self.quorum) || !has(self.quorum.minimumOnline) || self.quorum.minimumOnline
-                <= size(self.nodes)'
+              rule: '!has(self.nodes) || !has(self.quorum) || !has(self.quorum.minimumOnline)
+                || self.quorum.minimumOnline <= size(self.nodes)'
             - message: 'spec.quorum.voters: must not contain a node of spec.nodes;
                 remove it from one of the lists'
-              rule: '!has(self.quorum) || !has(self.quorum.voters) || self.quorum.voters.all(v,
-                !(v in self.nodes))'
+              rule: '!has(self.nodes) || !has(self.quorum) || !has(self.quorum.voters)
+                || self.quorum.voters.all(v, !(v in self.nodes))'
             - message: 'spec.quorum.voters: together with spec.nodes, at most 32 nodes
                 are allowed; remove some'
-              rule: '!has(self.quorum) || !has(self.quorum.voters) || size(self.nodes)
-                + size(self.quorum.voters) <= 32'
+              rule: '!has(self.nodes) || !has(self.quorum) || !has(self.quorum.voters)
+                || size(self.nodes) + size(self.quorum.voters) <= 32'
+            - message: 'spec.nodes: set either this list of node names or spec.owners,
+                but not both'
+              rule: has(self.nodes) != has(self.owners)
+            - message: 'spec.quorum.minimumOnline: must not exceed spec.owners.count'
+              rule: '!has(self.owners) || self.?quorum.?minimumOnline.orValue(0) <=
+                self.owners.count'
+            - message: 'spec.quorum.voters: this field needs owners that do not change;
+                remove it, or use spec.nodes instead of spec.owners'
+              rule: '!has(self.owners) || !(has(self.quorum) && has(self.quorum.voters)
+                && size(self.quorum.voters) > 0)'
+            - message: 'spec.quorum.rule: SufficientResources needs owners that do
+                not change; remove it, or use spec.nodes instead of spec.owners'
+              rule: '!has(self.owners) || !(self.?quorum.?rule.orValue('''') == ''SufficientResources'')'
+            - message: 'spec.startup.policy: HomeNode needs owners that do not change;
+                remove it, or use spec.nodes instead of spec.owners'
+              rule: '!has(self.owners) || !(self.?startup.?policy.orValue('''') ==
+                ''HomeNode'')'
+            - message: 'spec.failover.policy: Never needs owners that do not change;
+                remove it, or use spec.nodes instead of spec.owners'
+              rule: '!has(self.owners) || !(self.?failover.?policy.orValue('''') ==
+                ''Never'')'
+            - message: 'spec.failback.policy: Automatic needs owners that do not change;
+                remove it, or use spec.nodes instead of spec.owners'
+              rule: '!has(self.owners) || !(self.?failback.?policy.orValue('''') ==
+                ''Automatic'')'
+            - message: 'spec.constraints.sameNode: the strength Required needs owners
+                that do not change; remove it, or use spec.nodes instead of spec.owners'
+              rule: '!has(self.owners) || !(has(self.constraints) && has(self.constraints.sameNode)
+                && self.constraints.sameNode.exists(c, c.strength == ''Required''))'
           status:
             default:
               conditions:
@@ -1507,7 +1639,8 @@ spec:
                   Active: the instance is ready. Exclusive: no other instance can
                   be running. Suspended: the group is stopped for lack of quorum.
                   Stalled: the group needs manual intervention. ReadyToFailOver: the
-                  group would survive the loss of any one owner.'
+                  group would survive the loss of any one owner. OwnersSelected, with
+                  spec.owners: no owner is missing or waits to be replaced.'
                 items:
                   properties:
                     lastTransitionTime:
@@ -1627,7 +1760,7 @@ spec:
                   type: object
                 type: array
               homeNode:
-                description: The first node in spec.nodes.
+                description: The first node in spec.nodes. Unset with spec.owners.
                 type: string
               inDoubt:
                 description: Pods that might still be running where they must not,
@@ -1690,8 +1823,8 @@ spec:
                 minimum: 0
                 type: integer
               owners:
-                description: 'For each owner, in the order of spec.nodes: whether
-                  it counts toward quorum, and whether it could take over.'
+                description: 'For each owner, in order of preference: whether it counts
+                  toward quorum, and whether it could take over.'
                 items:
                   properties:
                     avoidedUntil:
@@ -1871,6 +2004,7 @@ spec:
     matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: operator}
   policyTypes: [Ingress]
   ingress:
+  - ports: [{protocol: TCP, port: 10250}]
   - ports: [{protocol: TCP, port: 8080}]
   - ports: [{protocol: TCP, port: 8443}]
 
@@ -1939,6 +2073,24 @@ metadata:
     app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: quorate-0.2.0
+
+---
+# Source: quorate/templates/admission-webhook.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: quorate-webhook
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.2.0
+rules:
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [validatingwebhookconfigurations]
+  resourceNames: [quorate-drain]
+  verbs: [get, update]
 
 ---
 # Source: quorate/templates/agent.yaml
@@ -2131,6 +2283,24 @@ rules:
   verbs: [get, list, watch]
 
 ---
+# Source: quorate/templates/admission-webhook.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: quorate-webhook
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.2.0
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: quorate-webhook}
+subjects:
+- kind: ServiceAccount
+  name: quorate
+  namespace: quorate-system
+
+---
 # Source: quorate/templates/agent.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -2259,8 +2429,8 @@ rules:
   resources: [leases] # update: the Java Operator SDK checks for it at startup, although it only patches
   verbs: [get, create, update, patch]
 - apiGroups: [""]
-  resources: [configmaps]
-  verbs: [get, list, watch, create, update]
+  resources: [configmaps] # delete: OpenShift requires it for giving a node's record an owner reference; a policy forbids its use
+  verbs: [get, list, watch, create, update, delete]
 - apiGroups: [""]
   resources: [podtemplates]
   verbs: [get]
@@ -2365,6 +2535,24 @@ subjects:
 - kind: ServiceAccount
   name: quorate
   namespace: quorate-system
+
+---
+# Source: quorate/templates/admission-webhook.yaml
+apiVersion: v1
+kind: Service
+metadata:
+  name: quorate-webhook
+  namespace: quorate-system
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.2.0
+spec:
+  selector: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: operator}
+  ports:
+  - {port: 443, targetPort: webhook}
 
 ---
 # Source: quorate/templates/agent.yaml
@@ -2658,6 +2846,10 @@ spec:
           value: text
         - name: QUORATE_LOG_LEVEL
           value: info
+        - name: QUORATE_WEBHOOK_PORT
+          value: "10250"
+        - name: QUORATE_WEBHOOKS
+          value: drain
         - name: QUORATE_AGENT_PORT
           value: "8443"
         - name: QUORATE_AGENT_LEAVING
@@ -2667,6 +2859,8 @@ spec:
         ports:
         - {name: http, containerPort: 8080}
         - {name: agents, containerPort: 8443}
+        - {name: webhook, containerPort: 10250} # cloud firewalls already let API servers reach this port on the nodes
+        lifecycle: {preStop: {sleep: {seconds: 5}}} # keep serving until the API servers have switched to another replica
         livenessProbe:
           httpGet: {path: /healthz, port: http}
           periodSeconds: 10
@@ -2689,6 +2883,35 @@ spec:
           capabilities: {drop: [ALL]}
         volumeMounts:
         - {name: tmp, mountPath: /tmp}
+
+---
+# Source: quorate/templates/admission-webhook.yaml
+# Makes a drain wait until another owner can take over. An Eviction has no labels, so the operator is asked about every pod.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata:
+  name: quorate-drain
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.2.0
+webhooks:
+- name: drain.quorate.io
+  clientConfig: # the operator adds the caBundle
+    service: {name: quorate-webhook, namespace: quorate-system, path: /drain}
+  admissionReviewVersions: [v1]
+  failurePolicy: Ignore # evictions never depend on the operator
+  sideEffects: None
+  timeoutSeconds: 3
+  
+  namespaceSelector: {}
+  rules:
+  - apiGroups: [""]
+    apiVersions: [v1]
+    operations: [CREATE]
+    resources: [pods/eviction]
 
 ---
 # Source: quorate/templates/agent.yaml
@@ -3089,7 +3312,7 @@ spec:
     expression: oldObject == null || object.spec != oldObject.spec
   validations:
   - expression: >-
-      size(object.spec.nodes) + size(object.spec.?quorum.?voters.orValue([])) != 2
+      !has(object.spec.nodes) || size(object.spec.nodes) + size(object.spec.?quorum.?voters.orValue([])) != 2
       || object.spec.?quorum.?rule.orValue('Majority') != 'Majority' || object.spec.?quorum.?witness.orValue('None') != 'None'
       || object.spec.?quorum.?onLoss.orValue('Suspend') != 'Suspend'
     message: >-
@@ -3280,15 +3503,18 @@ spec:
     resourceRules:
     - apiGroups: [""]
       apiVersions: [v1]
-      operations: [CREATE, UPDATE]
+      operations: [CREATE, UPDATE, DELETE]
       resources: [configmaps]
   matchConditions:
   - name: the-operator
     expression: request.userInfo.username == 'system:serviceaccount:quorate-system:quorate'
   validations:
+  - expression: request.operation != 'DELETE'
+    reason: Forbidden
+    message: "the Quorate operator may not delete ConfigMaps"
   - expression: >-
-      'quorate.io/record' in object.metadata.?labels.orValue({})
-      && (request.operation == 'CREATE' || 'quorate.io/record' in oldObject.metadata.?labels.orValue({}))
+      request.operation == 'DELETE' || ('quorate.io/record' in object.metadata.?labels.orValue({})
+      && (request.operation == 'CREATE' || 'quorate.io/record' in oldObject.metadata.?labels.orValue({})))
     reason: Forbidden
     message: "metadata.labels: the Quorate operator may write only ConfigMaps with the label quorate.io/record"
 
@@ -3337,7 +3563,7 @@ spec:
     messageExpression: >-
       'metadata.labels: quorate.io/group of an existing pod cannot change from "'
       + oldObject.metadata.?labels[?'quorate.io/group'].orValue('') + '" to "' + object.metadata.?labels[?'quorate.io/group'].orValue('')
-      + '", because the pod might be running; change the pod template and delete the pod'
+      + '", because the pod might be running; change the pod template and delete the pod, or delete the ResourceGroup, which releases the pod without a restart'
     message: "metadata.labels: quorate.io/group of an existing pod cannot change; change the pod template and delete the pod"
   - expression: >-
       !('quorate.io/group' in oldObject.metadata.?labels.orValue({}))
@@ -3348,7 +3574,7 @@ spec:
     messageExpression: >-
       'metadata.labels: quorate.io/resource of an existing pod cannot change from "'
       + oldObject.metadata.?labels[?'quorate.io/resource'].orValue('') + '" to "' + object.metadata.?labels[?'quorate.io/resource'].orValue('')
-      + '", because the pod might be running; change the pod template and delete the pod'
+      + '", because the pod might be running; change the pod template and delete the pod, or delete the ResourceGroup, which releases the pod without a restart'
     message: "metadata.labels: quorate.io/resource of an existing pod cannot change; change the pod template and delete the pod"
 
 ---
@@ -3652,6 +3878,51 @@ spec:
     message: "data.epoch: the epoch must stay the same or increase by one, and only a rebuilt record may skip epochs"
 
 ---
+# Source: quorate/templates/admission-webhook.yaml
+# RBAC cannot limit a permission to one field. This policy lets the operator change only a webhook's caBundle.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: quorate-operator-webhook
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.2.0
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [admissionregistration.k8s.io]
+      apiVersions: [v1]
+      operations: [UPDATE]
+      resources: [mutatingwebhookconfigurations, validatingwebhookconfigurations]
+  matchConditions:
+  - name: the-operator
+    expression: request.userInfo.username == 'system:serviceaccount:quorate-system:quorate'
+  variables:
+  - name: before
+    expression: dyn(oldObject.webhooks[0])
+  - name: after
+    expression: dyn(object.webhooks[0])
+  validations:
+  - expression: >-
+      object.webhooks.size() == 1
+      && variables.after.clientConfig.?url == variables.before.clientConfig.?url
+      && variables.after.clientConfig.?service == variables.before.clientConfig.?service
+      && variables.after.?rules == variables.before.?rules
+      && variables.after.?matchConditions == variables.before.?matchConditions
+      && variables.after.?matchPolicy == variables.before.?matchPolicy
+      && variables.after.?namespaceSelector == variables.before.?namespaceSelector
+      && variables.after.?objectSelector == variables.before.?objectSelector
+      && variables.after.?failurePolicy == variables.before.?failurePolicy
+      && variables.after.?reinvocationPolicy == variables.before.?reinvocationPolicy
+      && variables.after.?timeoutSeconds == variables.before.?timeoutSeconds
+    reason: Forbidden
+    message: "webhooks: the Quorate operator may change only the caBundle"
+
+---
 # Source: quorate/templates/admission-agent-volume.yaml
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -3927,4 +4198,20 @@ metadata:
     helm.sh/chart: quorate-0.2.0
 spec:
   policyName: quorate-record-epoch
+  validationActions: [Deny]
+
+---
+# Source: quorate/templates/admission-webhook.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: quorate-operator-webhook
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.2.0
+spec:
+  policyName: quorate-operator-webhook
   validationActions: [Deny]

@@ -114,7 +114,7 @@ networkPolicy:
   enabled: true
   # Who may reach TCP 8443: all nodes, because the agents use the host's network.
   agentsFrom: []
-  # Who may reach TCP 10250, if the cluster uses the webhook: the API servers.
+  # Who may reach TCP 10250, the admission webhooks: the API servers.
   webhookFrom: []
   # Who may reach TCP 8080: Prometheus. Kubernetes always lets the kubelet's probes through.
   metricsFrom: []
@@ -133,8 +133,12 @@ admission:
   # Webhook: the operator; while no replica is running, these pods cannot be created. Auto: Policy if the cluster supports it,
   # otherwise Webhook.
   gate: Auto
-  # The URL at which the API servers reach the webhook of an operator that runs outside the cluster, for example
-  # https://192.0.2.10:10250. Start that operator with QUORATE_WEBHOOK_PORT set to the same port.
+  # Whether the operator's webhook is asked about each eviction, so that groups with spec.failover.blockDrain can make a drain
+  # wait. Set this to false if the API servers cannot reach the operator's pods; each eviction would be delayed by 3 seconds.
+  drainProtection: true
+  # The URL at which the API servers reach the webhooks of an operator that runs outside the cluster, for example
+  # https://192.0.2.10:10250. Start that operator with QUORATE_WEBHOOK_PORT set to the same port, and with QUORATE_WEBHOOKS set
+  # to those in use: gate (the default), drain, or gate,drain.
   webhookURL: ""
   # For emergencies: user names that are exempt from Quorate's admission policies, for example ["alice@example.com"]. Members of
   # system:masters are not exempt automatically. Empty the list again afterwards.

@@ -220,6 +220,15 @@ tests:
   - {expr: *firing, eval_time: 14m}
   - {expr: *firing, eval_time: 15m, exp_samples: [{labels: '{alertname="QuoratePodHeld"}', value: 1}]}
 
+- name: a group finds no new owner
+  interval: 1m
+  input_series:
+  - *leads
+  - {series: 'quorate_group_problem{namespace="shop",group="db",condition="OwnersSelected",reason="TooFewCandidates"}', values: 1x60}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 29m}
+  - {expr: *firing, eval_time: 30m, exp_samples: [{labels: '{alertname="QuorateGroupLacksOwners"}', value: 1}]}
+
 - name: a group fails over for the first time
   interval: 1m
   input_series:

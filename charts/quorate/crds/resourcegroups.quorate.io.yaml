@@ -16,10 +16,6 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
-    - jsonPath: .status.nextNode
-      name: Next
-      priority: 1
-      type: string
     - jsonPath: .status.activeNode
       name: Active
       type: string
@@ -50,6 +46,10 @@ spec:
       name: Margin
       priority: 1
       type: integer
+    - jsonPath: .status.nextNode
+      name: Next
+      priority: 1
+      type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message
       name: Message
       priority: 1
@@ -58,7 +58,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: A ResourceGroup runs at most one instance of a workload on one
-          of the listed nodes, and moves it to another one when that node is lost.
+          of its nodes, and moves it to another one when that node is lost.
         properties:
           apiVersion:
             description: 'The API version of this object: quorate.io/v1alpha1.'
@@ -69,7 +69,8 @@ spec:
           metadata:
             type: object
           spec:
-            description: The desired behavior of the group. Only nodes is required.
+            description: The desired behavior of the group. Only one of nodes and
+              owners is required.
             properties:
               constraints:
                 description: Ordering and placement constraints relative to other
@@ -290,6 +291,12 @@ spec:
                     required:
                     - limit
                     type: object
+                  blockDrain:
+                    description: Whether a drain of the active node waits while no
+                      other owner can take over. Defaults to true with spec.owners,
+                      and to false with spec.nodes. It has no effect with the policy
+                      Never, or unless spec.run is Always.
+                    type: boolean
                   gracePeriod:
                     default: 20s
                     description: 'How long a node must miss its heartbeats, or be
@@ -395,7 +402,7 @@ spec:
               nodes:
                 description: 'The owners: the names of 2 to 32 nodes on which the
                   group may run, in order of preference. The first one is the home
-                  node. Quote names that look like numbers.'
+                  node. Quote names that look like numbers. Set either nodes or owners.'
                 items:
                   description: The name of a node, as kubectl get nodes shows it.
                   maxLength: 240
@@ -428,6 +435,104 @@ spec:
                         1s to 24h, such as 20s or 1m30s'
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('1s') && duration(self) <= duration('24h')
+                type: object
+              owners:
+                description: Lets Quorate choose the owners by label, and replace
+                  those that leave the cluster. Use this instead of nodes if node
+                  names change, as in managed node pools. status.owners lists the
+                  current owners.
+                properties:
+                  count:
+                    default: 3
+                    description: 'How many owners the group has: 3 to 9.'
+                    maximum: 9
+                    minimum: 3
+                    type: integer
+                  replaceAfter:
+                    default: 5m
+                    description: 'How long an owner may be down before it is replaced:
+                      1m to 24h. An owner that is cordoned, about to be removed or
+                      deleted is replaced at once.'
+                    maxLength: 16
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'spec.owners.replaceAfter: must be a duration from
+                        1m to 24h, such as 10m or 1h30m'
+                      rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
+                        duration(self) >= duration('1m') && duration(self) <= duration('24h')
+                  selector:
+                    description: Selects the nodes that may become owners. It must
+                      not be empty.
+                    properties:
+                      matchExpressions:
+                        description: Label requirements. The node must meet all of
+                          them.
+                        items:
+                          properties:
+                            key:
+                              description: The key of the label.
+                              maxLength: 317
+                              minLength: 1
+                              type: string
+                            operator:
+                              description: In, NotIn, Exists or DoesNotExist.
+                              enum:
+                              - DoesNotExist
+                              - Exists
+                              - In
+                              - NotIn
+                              maxLength: 16
+                              minLength: 1
+                              type: string
+                            values:
+                              description: The label values. Required with In and
+                                NotIn.
+                              items:
+                                maxLength: 63
+                                minLength: 0
+                                type: string
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - key
+                          - operator
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'spec.owners.selector.matchExpressions[].values:
+                              is required with In and NotIn, and not allowed with
+                              any other operator'
+                            rule: (self.operator in ['In', 'NotIn']) == (has(self.values)
+                              && self.values.size() > 0)
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      matchLabels:
+                        additionalProperties:
+                          maxLength: 63
+                          minLength: 0
+                          type: string
+                        description: Labels that the node must have, with these values.
+                        maxProperties: 64
+                        type: object
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'spec.owners.selector: needs matchLabels or matchExpressions;
+                        to select all nodes, use matchLabels: {kubernetes.io/os: linux}'
+                      rule: has(self.matchLabels) && size(self.matchLabels) > 0 ||
+                        has(self.matchExpressions) && size(self.matchExpressions)
+                        > 0
+                  spreadBy:
+                    default: topology.kubernetes.io/zone
+                    description: A node label. New owners are preferably chosen so
+                      that their values of this label differ.
+                    maxLength: 317
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be the key of a node label, such as topology.kubernetes.io/zone
+                      rule: self.matches(r'^([a-z0-9][-.a-z0-9]*/)?[A-Za-z0-9][-._A-Za-z0-9]*$')
+                required:
+                - selector
                 type: object
               priority:
                 default: 0
@@ -694,21 +799,48 @@ spec:
                       rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$') &&
                         duration(self) >= duration('0s') && duration(self) <= duration('1h')
                 type: object
-            required:
-            - nodes
             type: object
             x-kubernetes-validations:
             - message: 'spec.quorum.minimumOnline: must not exceed the number of spec.nodes'
-              rule: '!has(self.quorum) || !has(self.quorum.minimumOnline) || self.quorum.minimumOnline
-                <= size(self.nodes)'
+              rule: '!has(self.nodes) || !has(self.quorum) || !has(self.quorum.minimumOnline)
+                || self.quorum.minimumOnline <= size(self.nodes)'
             - message: 'spec.quorum.voters: must not contain a node of spec.nodes;
                 remove it from one of the lists'
-              rule: '!has(self.quorum) || !has(self.quorum.voters) || self.quorum.voters.all(v,
-                !(v in self.nodes))'
+              rule: '!has(self.nodes) || !has(self.quorum) || !has(self.quorum.voters)
+                || self.quorum.voters.all(v, !(v in self.nodes))'
             - message: 'spec.quorum.voters: together with spec.nodes, at most 32 nodes
                 are allowed; remove some'
-              rule: '!has(self.quorum) || !has(self.quorum.voters) || size(self.nodes)
-                + size(self.quorum.voters) <= 32'
+              rule: '!has(self.nodes) || !has(self.quorum) || !has(self.quorum.voters)
+                || size(self.nodes) + size(self.quorum.voters) <= 32'
+            - message: 'spec.nodes: set either this list of node names or spec.owners,
+                but not both'
+              rule: has(self.nodes) != has(self.owners)
+            - message: 'spec.quorum.minimumOnline: must not exceed spec.owners.count'
+              rule: '!has(self.owners) || self.?quorum.?minimumOnline.orValue(0) <=
+                self.owners.count'
+            - message: 'spec.quorum.voters: this field needs owners that do not change;
+                remove it, or use spec.nodes instead of spec.owners'
+              rule: '!has(self.owners) || !(has(self.quorum) && has(self.quorum.voters)
+                && size(self.quorum.voters) > 0)'
+            - message: 'spec.quorum.rule: SufficientResources needs owners that do
+                not change; remove it, or use spec.nodes instead of spec.owners'
+              rule: '!has(self.owners) || !(self.?quorum.?rule.orValue('''') == ''SufficientResources'')'
+            - message: 'spec.startup.policy: HomeNode needs owners that do not change;
+                remove it, or use spec.nodes instead of spec.owners'
+              rule: '!has(self.owners) || !(self.?startup.?policy.orValue('''') ==
+                ''HomeNode'')'
+            - message: 'spec.failover.policy: Never needs owners that do not change;
+                remove it, or use spec.nodes instead of spec.owners'
+              rule: '!has(self.owners) || !(self.?failover.?policy.orValue('''') ==
+                ''Never'')'
+            - message: 'spec.failback.policy: Automatic needs owners that do not change;
+                remove it, or use spec.nodes instead of spec.owners'
+              rule: '!has(self.owners) || !(self.?failback.?policy.orValue('''') ==
+                ''Automatic'')'
+            - message: 'spec.constraints.sameNode: the strength Required needs owners
+                that do not change; remove it, or use spec.nodes instead of spec.owners'
+              rule: '!has(self.owners) || !(has(self.constraints) && has(self.constraints.sameNode)
+                && self.constraints.sameNode.exists(c, c.strength == ''Required''))'
           status:
             default:
               conditions:
@@ -731,7 +863,8 @@ spec:
                   Active: the instance is ready. Exclusive: no other instance can
                   be running. Suspended: the group is stopped for lack of quorum.
                   Stalled: the group needs manual intervention. ReadyToFailOver: the
-                  group would survive the loss of any one owner.'
+                  group would survive the loss of any one owner. OwnersSelected, with
+                  spec.owners: no owner is missing or waits to be replaced.'
                 items:
                   properties:
                     lastTransitionTime:
@@ -851,7 +984,7 @@ spec:
                   type: object
                 type: array
               homeNode:
-                description: The first node in spec.nodes.
+                description: The first node in spec.nodes. Unset with spec.owners.
                 type: string
               inDoubt:
                 description: Pods that might still be running where they must not,
@@ -914,8 +1047,8 @@ spec:
                 minimum: 0
                 type: integer
               owners:
-                description: 'For each owner, in the order of spec.nodes: whether
-                  it counts toward quorum, and whether it could take over.'
+                description: 'For each owner, in order of preference: whether it counts
+                  toward quorum, and whether it could take over.'
                 items:
                   properties:
                     avoidedUntil:

@@ -29,6 +29,18 @@ groups:
       description: "The group's status may be out of date, and it may not fail over. The leader's log has the error."
       runbook_url: docs/runbook.md#a-group-is-not-reconciled
 
+  - alert: QuorateGroupLacksOwners
+    expr: max by (namespace, group) (quorate_group_problem{condition="OwnersSelected"})
+    for: 30m
+    keep_firing_for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: Group {{ $labels.namespace }}/{{ $labels.group }} cannot replace an owner
+      description: >-
+        The condition OwnersSelected says what is missing:
+        kubectl describe rg -n {{ $labels.namespace }} {{ $labels.group }}
+      runbook_url: docs/runbook.md#a-group-lacks-owners
+
   - alert: QuoratePodHeld
     expr: max by (namespace, group) (quorate_group_held_pods)
     for: 15m

@@ -66,6 +66,16 @@ objectSelector:
 {{- if or (eq $gate "Webhook") (and (eq $gate "Auto") (semverCompare "<1.36.0-0" .Capabilities.KubeVersion.Version)) }}true{{ end }}
 {{- end }}
 
+{{/* "true" if the operator's webhook guards drains. An operator outside the cluster needs admission.webhookURL for that. */}}
+{{- define "quorate.drainWebhook" -}}
+{{- if and (ne (toString .Values.admission.drainProtection) "false") (or .Values.operator.enabled .Values.admission.webhookURL) }}true{{ end }}
+{{- end }}
+
+{{/* The webhooks that the operator serves, separated by commas. */}}
+{{- define "quorate.webhooks" -}}
+{{- list (include "quorate.webhook" . | replace "true" "gate") (include "quorate.drainWebhook" . | replace "true" "drain") | compact | join "," }}
+{{- end }}
+
 {{/* "true" if the chart installs the agents. The agent values are absent after an upgrade with --reuse-values from a release
 without agents. With an operator outside the cluster, the agents need agent.operatorURL. */}}
 {{- define "quorate.agent" -}}

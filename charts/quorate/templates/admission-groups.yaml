@@ -17,7 +17,7 @@ spec:
     expression: oldObject == null || object.spec != oldObject.spec
   validations:
   - expression: >-
-      size(object.spec.nodes) + size(object.spec.?quorum.?voters.orValue([])) != 2
+      !has(object.spec.nodes) || size(object.spec.nodes) + size(object.spec.?quorum.?voters.orValue([])) != 2
       || object.spec.?quorum.?rule.orValue('Majority') != 'Majority' || object.spec.?quorum.?witness.orValue('None') != 'None'
       || object.spec.?quorum.?onLoss.orValue('Suspend') != 'Suspend'
     message: >-

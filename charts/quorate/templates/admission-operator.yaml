@@ -61,14 +61,17 @@ spec:
     resourceRules:
     - apiGroups: [""]
       apiVersions: [v1]
-      operations: [CREATE, UPDATE]
+      operations: [CREATE, UPDATE, DELETE]
       resources: [configmaps]
   matchConditions:
   {{- include "quorate.isOperator" . | nindent 2 }}
   validations:
+  - expression: request.operation != 'DELETE'
+    reason: Forbidden
+    message: "the Quorate operator may not delete ConfigMaps"
   - expression: >-
-      'quorate.io/record' in object.metadata.?labels.orValue({})
-      && (request.operation == 'CREATE' || 'quorate.io/record' in oldObject.metadata.?labels.orValue({}))
+      request.operation == 'DELETE' || ('quorate.io/record' in object.metadata.?labels.orValue({})
+      && (request.operation == 'CREATE' || 'quorate.io/record' in oldObject.metadata.?labels.orValue({})))
     reason: Forbidden
     message: "metadata.labels: the Quorate operator may write only ConfigMaps with the label quorate.io/record"
 ---

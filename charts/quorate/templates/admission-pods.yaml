@@ -30,7 +30,7 @@ spec:
     messageExpression: >-
       'metadata.labels: {{ . }} of an existing pod cannot change from "'
       + oldObject.metadata.?labels[?'{{ . }}'].orValue('') + '" to "' + object.metadata.?labels[?'{{ . }}'].orValue('')
-      + '", because the pod might be running; change the pod template and delete the pod'
+      + '", because the pod might be running; change the pod template and delete the pod, or delete the ResourceGroup, which releases the pod without a restart'
     message: "metadata.labels: {{ . }} of an existing pod cannot change; change the pod template and delete the pod"
   {{- end }}
 ---

@@ -27,6 +27,35 @@ webhooks:
     resources: [pods]
   matchConditions:
   {{- include "quorate.notBound" . | nindent 2 }}
+{{- end }}
+{{- if include "quorate.drainWebhook" . }}
+---
+# Makes a drain wait until another owner can take over. An Eviction has no labels, so the operator is asked about every pod.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata:
+  name: quorate-drain
+  labels: {{- include "quorate.labels" . | nindent 4 }}
+webhooks:
+- name: drain.quorate.io
+  clientConfig: # the operator adds the caBundle
+    {{- with .Values.admission.webhookURL }}
+    url: {{ . }}/drain
+    {{- else }}
+    service: {name: quorate-webhook, namespace: {{ .Release.Namespace }}, path: /drain}
+    {{- end }}
+  admissionReviewVersions: [v1]
+  failurePolicy: Ignore # evictions never depend on the operator
+  sideEffects: None
+  timeoutSeconds: 3
+  {{- include "quorate.podNamespaces" . | nindent 2 }}
+  rules:
+  - apiGroups: [""]
+    apiVersions: [v1]
+    operations: [CREATE]
+    resources: [pods/eviction]
+{{- end }}
+{{- if include "quorate.webhooks" . }}
 {{- if not .Values.admission.webhookURL }}
 ---
 apiVersion: v1
@@ -47,10 +76,18 @@ metadata:
   name: quorate-webhook
   labels: {{- include "quorate.labels" . | nindent 4 }}
 rules:
+{{- if include "quorate.webhook" . }}
 - apiGroups: [admissionregistration.k8s.io]
   resources: [mutatingwebhookconfigurations]
   resourceNames: [quorate-gate]
   verbs: [get, update]
+{{- end }}
+{{- if include "quorate.drainWebhook" . }}
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [validatingwebhookconfigurations]
+  resourceNames: [quorate-drain]
+  verbs: [get, update]
+{{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -60,7 +97,7 @@ metadata:
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: quorate-webhook}
 {{ include "quorate.subjects" . }}
 ---
-# RBAC cannot limit a permission to one field. This policy lets the operator change only the webhook's caBundle.
+# RBAC cannot limit a permission to one field. This policy lets the operator change only a webhook's caBundle.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -73,20 +110,20 @@ spec:
     - apiGroups: [admissionregistration.k8s.io]
       apiVersions: [v1]
       operations: [UPDATE]
-      resources: [mutatingwebhookconfigurations]
+      resources: [mutatingwebhookconfigurations, validatingwebhookconfigurations]
   matchConditions:
   {{- include "quorate.isOperator" . | nindent 2 }}
   variables:
   - name: before
-    expression: oldObject.webhooks[0]
+    expression: dyn(oldObject.webhooks[0])
   - name: after
-    expression: object.webhooks[0]
+    expression: dyn(object.webhooks[0])
   validations:
   - expression: >-
       object.webhooks.size() == 1
       && variables.after.clientConfig.?url == variables.before.clientConfig.?url
       && variables.after.clientConfig.?service == variables.before.clientConfig.?service
-      {{- range list "rules" "matchConditions" "matchPolicy" "namespaceSelector" "objectSelector" "failurePolicy" "reinvocationPolicy" }}
+      {{- range list "rules" "matchConditions" "matchPolicy" "namespaceSelector" "objectSelector" "failurePolicy" "reinvocationPolicy" "timeoutSeconds" }}
       && variables.after.?{{ . }} == variables.before.?{{ . }}
       {{- end }}
     reason: Forbidden

@@ -50,9 +50,11 @@ spec:
           value: {{ .Values.operator.logFormat | default "text" }}
         - name: QUORATE_LOG_LEVEL
           value: {{ .Values.operator.logLevel | default "info" }}
-        {{- if include "quorate.webhook" . }}
+        {{- if include "quorate.webhooks" . }}
         - name: QUORATE_WEBHOOK_PORT
           value: "10250"
+        - name: QUORATE_WEBHOOKS
+          value: {{ include "quorate.webhooks" . }}
         {{- end }}
         {{- if include "quorate.agent" . }}
         - name: QUORATE_AGENT_PORT
@@ -71,7 +73,7 @@ spec:
         {{- if include "quorate.agent" . }}
         - {name: agents, containerPort: 8443}
         {{- end }}
-        {{- if include "quorate.webhook" . }}
+        {{- if include "quorate.webhooks" . }}
         - {name: webhook, containerPort: 10250} # cloud firewalls already let API servers reach this port on the nodes
         lifecycle: {preStop: {sleep: {seconds: 5}}} # keep serving until the API servers have switched to another replica
         {{- end }}

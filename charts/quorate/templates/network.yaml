@@ -2,7 +2,7 @@
 {{- $from := .Values.networkPolicy | default dict }}
 {{- $ports := dict "8080" $from.metricsFrom }}
 {{- if include "quorate.agent" . }}{{ $_ := set $ports "8443" $from.agentsFrom }}{{ end }}
-{{- if include "quorate.webhook" . }}{{ $_ := set $ports "10250" $from.webhookFrom }}{{ end }}
+{{- if include "quorate.webhooks" . }}{{ $_ := set $ports "10250" $from.webhookFrom }}{{ end }}
 # Allows ingress only to the ports that the operator serves, also in a namespace that denies ingress by default.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

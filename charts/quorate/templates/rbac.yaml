@@ -217,8 +217,8 @@ rules:
   resources: [leases] # update: the Java Operator SDK checks for it at startup, although it only patches
   verbs: [get, create, update, patch]
 - apiGroups: [""]
-  resources: [configmaps]
-  verbs: [get, list, watch, create, update]
+  resources: [configmaps] # delete: OpenShift requires it for giving a node's record an owner reference; a policy forbids its use
+  verbs: [get, list, watch, create, update, delete]
 - apiGroups: [""]
   resources: [podtemplates]
   verbs: [get]

@@ -1,4 +1,4 @@
-{{- if or (include "quorate.webhook" .) (include "quorate.agent" .) }}
+{{- if or (include "quorate.webhooks" .) (include "quorate.agent" .) }}
 # Holds the certificate authority that signs the operator's serving certificates, and the secret from which the HMAC keys of
 # groups are derived. The operator generates the contents.
 apiVersion: v1

@@ -368,7 +368,7 @@ Take(s, ops) ==
 
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* The operators. Each looks, decides and acts ([GroupReconciler.rounds]); *)
+(* The operators. Each looks, decides and acts ([GroupLoop.run]); *)
 (* between any two of these anything may happen, and then it acts late. An *)
 (* operator that is killed, or whose call is lost, needs no action of its  *)
 (* own: the same comes of it as of one that has not decided yet.           *)
@@ -411,7 +411,7 @@ Act ==
     /\ \E o \in Foremost : o[1].k # "seen" /\ Take(o[1], op \ {o})
     /\ Late
 
-(* [GroupReconciler.rounds], on what is so now: with a pause before the step, or, where these are bounded, without. *)
+(* [GroupLoop.run], on what is so now: with a pause before the step, or, where these are bounded, without. *)
 Round(g) ==
     /\ AnyIdle
     /\ \E s \in Steps(g, rec[g], pods[g], Sights) :

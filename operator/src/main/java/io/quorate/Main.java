@@ -1,7 +1,9 @@
 package io.quorate;
 
 import io.fabric8.kubernetes.client.Config;
+import io.quorate.admission.DrainWebhook;
 import io.quorate.admission.GateWebhook;
+import io.quorate.admission.Webhook;
 import io.quorate.agents.AgentRegistry;
 import io.quorate.agents.AgentServer;
 import io.quorate.agents.AgentSyncHandler;
@@ -13,10 +15,12 @@ import io.quorate.log.Log;
 import io.quorate.port.client.Connection;
 import io.quorate.port.client.KubernetesApi;
 import io.quorate.port.objects.AgentCsiDriver;
+import io.quorate.reconcile.DrainGuard;
 import io.quorate.serving.RequestLimits;
 import io.quorate.serving.TlsServer;
 import io.quorate.version.Version;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -45,6 +49,7 @@ public final class Main {
         var settings = Settings.from(env);
         var port = Settings.port(env);
         var webhookPort = Settings.webhookPort(env);
+        var webhookNames = Settings.webhooks(env);
         var agents = AgentSettings.from(env, settings.namespace());
         LOG.info("Starting the Quorate operator, version {}", Version.NUMBER);
 
@@ -52,10 +57,15 @@ public final class Main {
         var clock = Clock.systemUTC();
         var client = Connection.to(Config.autoConfigure(null)).build();
         var api = new KubernetesApi(client, settings.namespace());
-        var webhook = webhookPort
-                .map(p -> GateWebhook.open(p,
-                        () -> agents.filter(a -> !a.leaving()).isPresent() && AgentCsiDriver.isEnabled(api), api, api,
-                        clock));
+        var webhooks = new ArrayList<Webhook>();
+        if (webhookNames.contains("gate")) {
+            webhooks.add(GateWebhook
+                    .of(() -> agents.filter(a -> !a.leaving()).isPresent() && AgentCsiDriver.isEnabled(api), api));
+        }
+        if (webhookNames.contains("drain")) {
+            webhooks.add(DrainWebhook.of(new DrainGuard(api)::objection, api));
+        }
+        var webhook = webhookPort.map(p -> Webhook.serve(p, webhooks, api, clock));
         // Each operator begins with a book of its own, and believes nothing that an earlier one did.
         var watch = new LeadershipLoop(() -> new QuorateOperator(client, settings, clock,
                 agents.map(a -> new AgentRegistry(AgentServer.groupKeys(api),
@@ -64,7 +74,8 @@ public final class Main {
         var desk = agents.map(a -> AgentServer.open(a.port(), a.host(),
                 new AgentSyncHandler(() -> watch.operator().flatMap(QuorateOperator::agents), tokens::authenticate),
                 settings.namespace(), api, api, clock));
-        var probes = new Probes(port, watch, () -> webhook.map(TlsServer::hasCertificate).orElse(true),
+        var probes = new Probes(port, watch,
+                () -> webhook.filter(_ -> webhookNames.contains("gate")).map(TlsServer::hasCertificate).orElse(true),
                 new MetricsPage(watch)::text);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             probes.close();

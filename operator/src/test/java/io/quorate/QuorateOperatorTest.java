@@ -46,7 +46,7 @@ class QuorateOperatorTest {
                     .waitUntilCondition(g -> g != null && g.getStatus() != null, 20, TimeUnit.SECONDS);
             assertThat(told.getStatus().conditions()).allSatisfy(c -> assertThat(c)
                     .returns("WriteRefused", Condition::getReason)
-                    .returns("the API server rejected the operator's next write: finalizer quorate.io/release: no"
+                    .returns("The API server rejected the operator's next write: finalizer quorate.io/release: no"
                             + " finalizers here", Condition::getMessage));
         }
     }

@@ -5,9 +5,12 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.OwnerStatus;
+import io.quorate.api.v1alpha1.OwnersSpec;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
+import io.quorate.core.owners.OwnerSelection;
+import io.quorate.core.owners.Situation;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.NodeRecord;
@@ -18,6 +21,7 @@ import io.quorate.core.state.GroupState;
 import io.quorate.core.state.NextPods;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.ObservedPod;
+import io.quorate.core.state.PoolNodes;
 import io.quorate.core.state.Recorded;
 import io.quorate.observe.capacity.AdmissionDryRuns;
 import io.quorate.observe.capacity.NextPodReading;
@@ -49,6 +53,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -116,7 +121,7 @@ public final class Observer {
         var group = found.get();
         var recorded = groupRecords.using(api).read(group);
         var record = recorded.value() instanceof Recorded.Present present ? present.record() : GroupRecord.EMPTY;
-        var declared = Declarations.of(group);
+        var declared = declaration(group, record);
         var own = podReader.read(api, declared, record, recorded.uid(), optional);
         var pods = own.pods();
         // A webhook may take its time to say no: it is asked only while nothing is to be done.
@@ -150,8 +155,47 @@ public final class Observer {
                         testimony(declared.uid(), record, pods), shared(api, record, pods, optional),
                         failingWebhook.or(forecast::refusing),
                         ControlPlaneNodes.vital(api.cachedControlPlaneNodes()), forecast.nextPods(), now));
-        return Optional.of(new Observation(group, quorums.answered(state, group, seen.nodes), recorded.uid(),
+        var complete = declared.pool().isEmpty()
+                ? quorums.answered(state, group, seen.nodes)
+                : withPool(api, state, group.getSpec().owners(), seen, seeker::suits,
+                        node -> node(api, node, Fences.of(node, fences, uids), methods, seen, seeker, optional));
+        return Optional.of(new Observation(group, complete, recorded.uid(),
                 recorded.version(), Map.copyOf(seen.versions), asked));
+    }
+
+    /** The status of a group with {@code spec.owners} can lag behind its record. */
+    private static Declaration declaration(ResourceGroup group, GroupRecord record) {
+        var declared = Declarations.of(group);
+        return declared.pool().isEmpty() || record.owners().isEmpty() ? declared : declared.withNodes(record.owners());
+    }
+
+    /** Adds what is known about the pool to the state, with candidates if the group needs a new owner. */
+    private GroupState withPool(CachingApi api, GroupState state, OwnersSpec spec, Seen seen, Predicate<Node> suits,
+            Function<String, ObservedNode> read) {
+        var pool = new PoolReading(spec, agents, heartbeats);
+        var own = state
+                .with(state.surroundings().withPool(new PoolNodes(pool.describe(seen.nodes), 0, OptionalLong.empty())));
+        var situation = Situation.of(own);
+        var need = OwnerSelection.need(situation);
+        if (need == OwnerSelection.Need.NONE) {
+            return own;
+        }
+        var search = pool.search(api.cachedNodes(), own, need, suits);
+        for (var name : search.shortlist()) {
+            var unreadable = seen.unreadable.size();
+            var candidate = read.apply(name);
+            if (seen.unreadable.size() == unreadable) {
+                seen.sights.put(name, candidate);
+            } else {
+                // As an owner, a node whose record cannot be read would block the group.
+                seen.nodes.remove(name);
+            }
+        }
+        var latestEpoch = situation.quorum().no() ? agents.latestEpoch(state.declared().uid()) : OptionalLong.empty();
+        return new GroupState(state.now(), downAfter, state.declared(), state.shownEpoch(), state.recorded(),
+                seen.sights, state.pods(),
+                state.workloads(), state.surroundings()
+                        .withPool(new PoolNodes(pool.describe(seen.nodes), search.matching(), latestEpoch)));
     }
 
     /** Even if the list comes from the informer cache, a fence on which a proof may rest is read live. */

@@ -7,6 +7,7 @@ import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.AgentObservations;
 import io.quorate.core.state.NextPods;
 import io.quorate.core.state.ObservedNode;
+import io.quorate.core.state.PoolNodes;
 import io.quorate.core.state.Surroundings;
 import io.quorate.core.state.Surroundings.Readiness;
 import io.quorate.observe.policy.Declarations;
@@ -47,7 +48,7 @@ final class SurroundingsReading {
         return new Surroundings(readiness, Map.of(), Declarations.window(group, now), otherGroups, competitors,
                 asked.stream().map(RelocationReading::sight).toList(), testimony, shared, wrong, refusing,
                 vitalToControlPlane,
-                optional.qualify(nextPods));
+                optional.qualify(nextPods), PoolNodes.NONE);
     }
 
     /**

@@ -9,6 +9,7 @@ import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads from the operator's informer caches, without API requests. The data may be stale, and each kind lags by a different
@@ -31,6 +32,8 @@ public interface InformerCache {
     List<HasMetadata> workloads(String namespace, String group);
 
     Optional<Node> node(String name);
+
+    Stream<Node> allNodes();
 
     /** Lists the nodes that run an API server or etcd. */
     List<Node> controlPlaneNodes();

@@ -2,9 +2,12 @@ package io.quorate.record;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.port.Api;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -77,11 +80,20 @@ public final class NodeRecords {
         var map = new ConfigMapBuilder().withNewMetadata().withNamespace(namespace).withName(PREFIX + next.node())
                 .addToLabels(Names.RECORD_LABEL, "node").addToLabels("app.kubernetes.io/managed-by", "quorate")
                 .addToLabels(GroupRecords.NO_BACKUP, "true")
-                .withResourceVersion(version.orElse(null)).endMetadata().withData(NodeFormat.write(next)).build();
+                .withOwnerReferences(garbageCollectedWith(next)).withResourceVersion(version.orElse(null)).endMetadata()
+                .withData(NodeFormat.write(next)).build();
         if (version.isPresent()) {
             api.update(map);
         } else {
             api.create(map);
         }
+    }
+
+    /** A record that no group uses goes with its Node. Otherwise the records of a pool's former nodes would pile up. */
+    private static List<OwnerReference> garbageCollectedWith(NodeRecord record) {
+        return record.groups().isEmpty() && record.allocations().isEmpty() && !record.nodeUid().isEmpty()
+                ? List.of(new OwnerReferenceBuilder().withApiVersion("v1").withKind("Node").withName(record.node())
+                        .withUid(record.nodeUid()).build())
+                : List.of();
     }
 }

@@ -144,7 +144,7 @@ public final class Reporter {
     private void announce(ResourceGroupStatus before, ResourceGroupStatus next, ResourceGroup group) {
         var missing = new ArrayList<>(missing(next));
         missing.removeAll(Optional.ofNullable(before).map(Reporter::missing).orElse(List.of()));
-        if (!missing.isEmpty()) {
+        if (!missing.isEmpty() && group.getSpec().nodes() != null) {
             events.tell(group, true, "OwnerMissing", "spec.nodes lists " + String.join(" and ", missing) + ", but the"
                     + " cluster has no such node; correct spec.nodes or add the node");
         }

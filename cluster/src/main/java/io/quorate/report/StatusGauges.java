@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.quorate.api.v1alpha1.FencingMethod;
+import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.QuorumStatus;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
@@ -102,7 +103,7 @@ public final class StatusGauges {
     private static Stream<Condition> problems(ResourceGroup group) {
         var active = conditions(group).anyMatch(c -> is(c, "Active", "True"));
         return conditions(group).filter(c -> switch (c.getType()) {
-            case "Ready", "Quorate" -> !c.getStatus().equals("True");
+            case "Ready", "Quorate", Names.OWNERS_SELECTED -> !c.getStatus().equals("True");
             case "Stalled" -> c.getStatus().equals("True");
             case "ReadyToFailOver" ->
                 active && (c.getStatus().equals("False") || NextPods.Reason.PodRefused.name().equals(c.getReason()));

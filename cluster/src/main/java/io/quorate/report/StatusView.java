@@ -41,7 +41,8 @@ final class StatusView {
         var rule = QuorumRule.valueOf(quorum.rule().title());
         var before = Optional.ofNullable(group.getStatus()).map(ResourceGroupStatus::conditions).orElse(List.of());
         var generation = group.getMetadata().getGeneration();
-        return new ResourceGroupStatus(generation, report.activeNode().orElse(null), group.getSpec().nodes().getFirst(),
+        return new ResourceGroupStatus(generation, report.activeNode().orElse(null),
+                Optional.ofNullable(group.getSpec().nodes()).map(List::getFirst).orElse(null),
                 report.nextNode().orElse(null),
                 report.epoch(),
                 new QuorumStatus(rule, quorum.online(), quorum.of(), quorum.needed(), margin(quorum), quorum.summary()),

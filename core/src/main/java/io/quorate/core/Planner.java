@@ -16,6 +16,7 @@ import io.quorate.core.rules.NewVoters;
 import io.quorate.core.rules.NextPod;
 import io.quorate.core.rules.NodeUpkeep;
 import io.quorate.core.rules.OwnerChange;
+import io.quorate.core.rules.OwnerReplacement;
 import io.quorate.core.rules.Rebuild;
 import io.quorate.core.rules.RecordUpdate;
 import io.quorate.core.rules.Revocation;
@@ -71,6 +72,10 @@ public final class Planner {
                     () -> Sealing.steps(s),
                     () -> Fencing.steps(s));
         }
+        if (s.list().isEmpty()) {
+            // The selector has not found enough nodes yet, and a record needs owners.
+            return List.of();
+        }
         if (s.declared().run() == Declaration.Run.PAUSED) {
             // Only what is known is kept up to date.
             return first(() -> failed.skip(NodeUpkeep.steps(s)), () -> Rebuild.steps(s), () -> UngatedPods.steps(s),
@@ -106,6 +111,8 @@ public final class Planner {
                 () -> Starting.steps(s),
                 // Room for a claim that is not made after all is given back.
                 () -> NodeUpkeep.givenUp(s),
+                // Owners that are selected by label follow their pool.
+                () -> OwnerReplacement.steps(s),
                 // Where a workload's next pod was refused, its controller tries again.
                 () -> NextPod.steps(s));
     }

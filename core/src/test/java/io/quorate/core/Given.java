@@ -35,7 +35,7 @@ public final class Given {
     private static final Set<String> KEYS = Set.of("story", "proves", "group", "nodes", "record", "pods", "workload",
             "workloads", "objects", "sufficient", "window", "groups", "rivals", "relocations", "agents", "shared",
             "wrong",
-            "refusing", "controlPlane", "next");
+            "refusing", "controlPlane", "next", "pool");
 
     private Given() {}
 
@@ -71,7 +71,8 @@ public final class Given {
                         .read(root.path("nodes").path(n).asText("online"))));
         var told = recorded instanceof Recorded.Present(var record, var _) ? record.epoch() : 0;
         return new GroupState(NOW, DOWN_AFTER, declared, root.path("group").path("shownEpoch").asLong(told), recorded,
-                nodes, pods, workloads(root, declared), GivenSurroundings.read(root));
+                nodes, pods, workloads(root, declared),
+                GivenSurroundings.read(root).withPool(GivenPool.read(root.path("pool"), declared, nodes)));
     }
 
     private static Map<String, Workload> workloads(JsonNode root, Declaration declared) {

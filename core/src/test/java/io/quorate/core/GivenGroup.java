@@ -8,6 +8,7 @@ import io.quorate.core.spec.Declaration;
 import io.quorate.core.spec.FailbackPolicy;
 import io.quorate.core.spec.FailoverPolicy;
 import io.quorate.core.spec.FencingPolicy;
+import io.quorate.core.spec.OwnerPool;
 import io.quorate.core.spec.QuorumPolicy;
 import io.quorate.core.spec.Resource;
 import io.quorate.core.spec.StartupPolicy;
@@ -26,7 +27,7 @@ final class GivenGroup {
             "onLoss",
             "startup", "failover", "grace", "notReadyFor", "failures", "failback", "accepts", "stopTimeout",
             "resources",
-            "constraints", "recovery", "deleting", "shownEpoch", "voters", "onKubeletFailure");
+            "constraints", "recovery", "deleting", "shownEpoch", "voters", "onKubeletFailure", "pool");
 
     private GivenGroup() {}
 
@@ -38,7 +39,7 @@ final class GivenGroup {
                 failover(g), failback(g.path("failback").asText("Never")), fencing(g), resources(g.path("resources")),
                 Given.texts(g.path("constraints")).stream().map(GivenGroup::constraint).toList(),
                 Optional.ofNullable(g.get("recovery")).map(r -> Given.span(r.asText())),
-                g.path("deleting").asBoolean());
+                g.path("deleting").asBoolean(), Optional.ofNullable(g.get("pool")).map(p -> pool(p.asText())));
     }
 
     static <E extends Enum<E>> E constant(Class<E> type, String title) {
@@ -118,5 +119,11 @@ final class GivenGroup {
             case "apart from" -> new Constraint(Kind.DIFFERENT_NODE, group, required);
             default -> throw new IllegalArgumentException("constraint: " + text);
         };
+    }
+
+    /** {@code 3 owners}, or {@code 3 owners, new} if the group has just been created. */
+    private static OwnerPool pool(String text) {
+        return new OwnerPool("pool=db", Integer.parseInt(text.substring(0, 1)), Duration.ofMinutes(5),
+                text.endsWith(", new") ? Given.EARLIER : Given.NOW.minus(Duration.ofDays(1)));
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.core;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.core.state.NextPods;
+import io.quorate.core.state.PoolNodes;
 import io.quorate.core.state.Surroundings;
 import io.quorate.core.state.Surroundings.CalendarWindow;
 import io.quorate.core.state.Surroundings.Other;
@@ -38,7 +39,7 @@ final class GivenSurroundings {
                         .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().asText())),
                 Optional.ofNullable(root.get("wrong")).map(JsonNode::asText),
                 Optional.ofNullable(root.get("refusing")).map(JsonNode::asText),
-                Set.copyOf(Given.texts(root.path("controlPlane"))), nextPods(root.path("next")));
+                Set.copyOf(Given.texts(root.path("controlPlane"))), nextPods(root.path("next")), PoolNodes.NONE);
     }
 
     /** {@code asks: {main: cpu 2}}, {@code unverified: [WORDS]}, {@code unreadable: [WORDS]} and {@code scheduled: [RESOURCE]}. */

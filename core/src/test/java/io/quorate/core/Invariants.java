@@ -76,7 +76,7 @@ final class Invariants {
                 said.sealedConfig(), said.lease());
         return new Surroundings(now.objects(), now.sufficient(), now.window(), now.others(), now.rivals(),
                 now.relocations(), free, now.shared(), now.wrong(), now.refusing(), now.vitalToControlPlane(),
-                now.nextPods());
+                now.nextPods(), now.pool());
     }
 
     /** Why the group would not be taken off its node if that fell silent now. */

@@ -100,7 +100,7 @@ public enum Measured {
         return new GroupState(state.now(), state.downAfter(), state.declared(), state.shownEpoch(), state.recorded(),
                 nodes, state.pods(), state.workloads(), new Surroundings(old.objects(), old.sufficient(), old.window(),
                         others, old.rivals(), old.relocations(), old.testimony(), old.shared(), old.wrong(),
-                        old.refusing(), old.vitalToControlPlane(), old.nextPods()));
+                        old.refusing(), old.vitalToControlPlane(), old.nextPods(), old.pool()));
     }
 
     private static NodeRecord beside(NodeRecord record, List<String> carried) {

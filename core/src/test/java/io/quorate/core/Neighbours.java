@@ -13,6 +13,7 @@ import io.quorate.core.state.ObservedContainer;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.ObservedPod;
 import io.quorate.core.state.OutOfService;
+import io.quorate.core.state.PoolNodes;
 import io.quorate.core.state.Recorded;
 import io.quorate.core.state.Surroundings;
 import io.quorate.core.state.Surroundings.Other;
@@ -179,7 +180,7 @@ final class Neighbours {
                 group.pod.stream().toList(), Map.of("main", new Workload.Valid("StatefulSet", group.declared.name())),
                 new Surroundings(Map.of(), Map.of(), Optional.empty(), others, List.of(), group.relocations,
                         AgentObservations.NONE, Map.of(), Optional.empty(), Optional.empty(), Set.of(),
-                        NextPods.UNKNOWN));
+                        NextPods.UNKNOWN, PoolNodes.NONE));
     }
 
     private ObservedNode node(Group group, String name) {

@@ -45,7 +45,7 @@ class NoPingPongTest {
                     new FailbackPolicy(failback, Duration.ZERO, false),
                     new FencingPolicy(java.util.Set.of(Evidence.Kind.OutOfService), true, Duration.ofSeconds(30)),
                     List.of(Resource.MAIN), kind.map(k -> new Constraint(k, other, required)).stream().toList(),
-                    Optional.empty(), false);
+                    Optional.empty(), false, Optional.empty());
         }
 
         boolean apart() { return kind.filter(k -> k == Kind.DIFFERENT_NODE).isPresent() && required; }

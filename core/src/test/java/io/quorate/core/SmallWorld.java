@@ -115,7 +115,7 @@ final class SmallWorld {
         declared = new Declaration("shop", "db", "group-uid", names, Declaration.Run.ALWAYS, 0, start.policy(),
                 StartupPolicy.FIRST_AVAILABLE, FailoverPolicy.nextInOrder(GRACE), FailbackPolicy.NEVER,
                 new FencingPolicy(Set.of(Evidence.Kind.NodeFenced, Evidence.Kind.OutOfService), false, LONG),
-                List.of(Resource.MAIN), List.of(), Optional.empty(), false);
+                List.of(Resource.MAIN), List.of(), Optional.empty(), false, Optional.empty());
     }
 
     private void place(int i, List<Instance> instances) {

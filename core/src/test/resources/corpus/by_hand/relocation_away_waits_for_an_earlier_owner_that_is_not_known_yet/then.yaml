@@ -16,7 +16,7 @@ votes:
   n208: "missing, IMPOSSIBLE Unproven — Node n208 has not sent a heartbeat (Lease renewal) since the operator began watching. Its boot ID is boot-1."
   n214: "counted, READY Eligible"
 not done:
-  - "Move (Relocation): Settling — The group waits for a first heartbeat from owners earlier in spec.nodes: n208."
+  - "Move (Relocation): Settling — The group waits for a first heartbeat from owners earlier in its list: n208."
 relocations:
-  - "maintenance WAITING — The group waits for a first heartbeat from owners earlier in spec.nodes: n208."
+  - "maintenance WAITING — The group waits for a first heartbeat from owners earlier in its list: n208."
 look again: 17s

@@ -7,7 +7,7 @@ conditions:
   Quorate: "FALSE VotesMissing — The group has 1 of 3 owners online and needs 2. Missing: n202 (no Node object), n208 (no Node object). spec.nodes lists n202 and n208, which do not exist. Replace them with existing nodes."
   Active: "FALSE Suspended — Quorum is lost. The group has 1 of 3 owners online and needs 2. Missing: n202 (no Node object), n208 (no Node object)."
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
-  Suspended: "TRUE VotesMissing — Quorum is lost, and all pods are proven stopped. The group resumes once spec.nodes lists enough existing nodes."
+  Suspended: "TRUE VotesMissing — Quorum is lost, and all pods are proven stopped. The group resumes once enough of its owners exist."
   Stalled: "TRUE OwnersGone — Quorum cannot be restored automatically. spec.nodes lists n202 and n208, which do not exist. Replace them with existing nodes. Run `kubectl -n shop patch rg orders-db --type=merge -p '{\"spec\":{\"nodes\":[\"NODE\",\"NODE\",\"n214\"]}}'` with a node name in place of each NODE."
   ReadyToFailOver: FALSE NotActive
 votes:

@@ -9,7 +9,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoWorkload — If n208 failed, the group could not start elsewhere. No pod of the group is waiting at the scheduling gate. Label the pod template of one StatefulSet, Deployment or Job with `quorate.io/group: orders-db` and `quorate.io/resource: database`. db-0 belongs to resource db, which is not listed in spec.resources."
+  ReadyToFailOver: "FALSE NoWorkload — If n208 failed, the group could not start elsewhere. No pod of the group is waiting at the scheduling gate. Label the pod template of one workload with `quorate.io/group: orders-db` and `quorate.io/resource: database`. db-0 belongs to resource db, which is not listed in spec.resources."
 votes:
   n202: "counted, READY Eligible"
   n208: "counted, ACTIVE Claimed"

@@ -4,9 +4,9 @@ active: "n202, epoch 1"
 resources:
   - "db: db-0 Ready"
 conditions:
-  Ready: "FALSE NoWorkload — No pod of the group is waiting at the scheduling gate. Label the pod template of one StatefulSet, Deployment or Job with `quorate.io/group: orders-db` and `quorate.io/resource: exporter`."
+  Ready: "FALSE NoWorkload — No pod of the group is waiting at the scheduling gate. Label the pod template of one workload with `quorate.io/group: orders-db` and `quorate.io/resource: exporter`."
   Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
-  Active: "FALSE NoWorkload — No pod of the group is waiting at the scheduling gate. Label the pod template of one StatefulSet, Deployment or Job with `quorate.io/group: orders-db` and `quorate.io/resource: exporter`."
+  Active: "FALSE NoWorkload — No pod of the group is waiting at the scheduling gate. Label the pod template of one workload with `quorate.io/group: orders-db` and `quorate.io/resource: exporter`."
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
@@ -16,5 +16,5 @@ votes:
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
 not done:
-  - "Start of exporter: NoWorkload — No pod of the group is waiting at the scheduling gate. Label the pod template of one StatefulSet, Deployment or Job with `quorate.io/group: orders-db` and `quorate.io/resource: exporter`."
+  - "Start of exporter: NoWorkload — No pod of the group is waiting at the scheduling gate. Label the pod template of one workload with `quorate.io/group: orders-db` and `quorate.io/resource: exporter`."
 look again: 15s

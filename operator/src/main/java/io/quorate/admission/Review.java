@@ -19,7 +19,7 @@ record Review(Request request) {
      */
     private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder().maxDocumentLength(3L << 20)
             .maxTokenCount(200_000).build();
-    private static final ObjectMapper JSON = JsonMapper
+    static final ObjectMapper JSON = JsonMapper
             .builder(JsonFactory.builder().streamReadConstraints(LIMITS).disable(StreamReadFeature.AUTO_CLOSE_SOURCE)
                     .build())
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();

@@ -1,5 +1,6 @@
 package io.quorate.agents;
 
+import io.quorate.core.fence.FenceState.Presence;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Lists;
@@ -154,6 +155,23 @@ public final class AgentRegistry implements Agents {
         Optional.ofNullable(groups.get(uid)).ifPresent(
                 g -> publishAssignments(new TrackedGroup(g.declared(), g.record(), g.config(), Optional.of(config),
                         g.assignedNodes())));
+    }
+
+    @Override
+    public synchronized Presence presence(String node) {
+        if (syncedRecently(node) && agents.get(node).error().isEmpty()) {
+            return Presence.CONNECTED;
+        }
+        return connectivity.isNewLeader() ? Presence.UNKNOWN : Presence.MISSING;
+    }
+
+    @Override
+    public synchronized OptionalLong latestEpoch(String uid) {
+        return connectivity.isNewLeader()
+                ? OptionalLong.empty()
+                : OptionalLong
+                        .of(agents.values().stream().map(state -> state.groups().get(uid)).filter(Objects::nonNull)
+                                .mapToLong(SyncRequest.GroupState::epoch).max().orElse(0));
     }
 
     /** Returns a group's epoch, or empty if this operator has not reconciled the group. */

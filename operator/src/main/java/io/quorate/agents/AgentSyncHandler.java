@@ -3,6 +3,7 @@ package io.quorate.agents;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.quorate.core.spec.Declaration;
+import io.quorate.core.state.Agents;
 import io.quorate.json.Json;
 import io.quorate.serving.RequestLimits;
 import io.quorate.wire.SyncRequest;
@@ -50,6 +51,9 @@ public final class AgentSyncHandler implements HttpHandler {
 
         /** Enqueues a group for reconciliation because its agents report a change. */
         void enqueue(Declaration group);
+
+        /** Notes that the node's agent has become available, so that the node can become an owner. */
+        void onAgentAvailable(String node);
 
         /** Reports that the group's pods were frozen on the node, and have resumed there. */
         void onFreeze(Declaration group, String node);
@@ -124,10 +128,14 @@ public final class AgentSyncHandler implements HttpHandler {
         var duplicate = leader.registry().checkDuplicate(node, request);
         var rejection = duplicate.filter(c -> !c.preferred()).map(DuplicateNodeDetector.Duplicate::message);
         if (rejection.isEmpty()) {
+            var before = leader.registry().presence(node);
             leader.registry().thawedGroups(node, request).forEach(group -> leader.onFreeze(group, node));
             leader.registry().recordSync(node, duplicate.map(c -> request.withError(c.message())).orElse(request))
                     .forEach(leader::enqueue);
             leader.onAgentSync(request.knownVersion().isEmpty());
+            if (before != Agents.Presence.CONNECTED && leader.registry().presence(node) == Agents.Presence.CONNECTED) {
+                leader.onAgentAvailable(node);
+            }
         }
         return rejection;
     }

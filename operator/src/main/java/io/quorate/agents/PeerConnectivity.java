@@ -70,8 +70,12 @@ final class PeerConnectivity {
 
     /** Returns whether the agent has not synced, and may still be looking for this operator after a change of leader. */
     boolean awaitsFirstSync(Member agent) {
-        return !lastSync.containsKey(agent)
-                && firstReconciliation.filter(at -> clock.get().minus(at).compareTo(SYNC_TIMEOUT) >= 0).isEmpty();
+        return !lastSync.containsKey(agent) && isNewLeader();
+    }
+
+    /** Returns whether some agents may not have found this operator yet. */
+    boolean isNewLeader() {
+        return firstReconciliation.filter(at -> clock.get().minus(at).compareTo(SYNC_TIMEOUT) >= 0).isEmpty();
     }
 
     /** Returns whether the first agent's latest sync is more recent than the second's. */

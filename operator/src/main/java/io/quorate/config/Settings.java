@@ -81,7 +81,16 @@ public record Settings(String namespace, Set<String> watched, Optional<String> l
         return port("QUORATE_HTTP_PORT", env.getOrDefault("QUORATE_HTTP_PORT", "8080"));
     }
 
-    /** Port of the webhook that puts on the gate; absent: a policy of the API server does that. */
+    /** Returns the admission webhooks that are served at {@link #webhookPort}: {@code gate}, {@code drain} or both. */
+    public static Set<String> webhooks(Map<String, String> env) {
+        var names = words(env, "QUORATE_WEBHOOKS", "gate");
+        check(!names.isEmpty() && Set.of("gate", "drain").containsAll(names), "QUORATE_WEBHOOKS",
+                env.getOrDefault("QUORATE_WEBHOOKS", ""),
+                "is not a list of webhooks; use gate, drain, or gate,drain");
+        return names;
+    }
+
+    /** Returns the port of the admission webhooks, or empty if the operator serves none. */
     public static Optional<Integer> webhookPort(Map<String, String> env) {
         return Optional.ofNullable(env.get("QUORATE_WEBHOOK_PORT")).map(value -> port("QUORATE_WEBHOOK_PORT", value));
     }

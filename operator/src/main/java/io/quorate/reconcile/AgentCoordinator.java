@@ -89,6 +89,9 @@ public final class AgentCoordinator implements AgentSyncHandler.Leader {
     public void enqueue(Declaration group) { eventSources.enqueue(group.namespace(), group.name()); }
 
     @Override
+    public void onAgentAvailable(String node) { eventSources.onCandidate(node); }
+
+    @Override
     public void onFreeze(Declaration group, String node) {
         Counter.builder("quorate.group.freezes")
                 .description("Number of times that the pods of a group were frozen and resumed on the same node.")

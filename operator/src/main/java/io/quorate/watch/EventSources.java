@@ -163,6 +163,11 @@ public final class EventSources implements AutoCloseable {
                 .forEach(methodQueue::propagateEvent);
     }
 
+    /** Enqueues the groups that need a new owner and select the node. */
+    public void onCandidate(String node) {
+        triggers.get().onCandidate(node);
+    }
+
     /** Adds a group to the work queue. */
     public void enqueue(String namespace, String name) {
         groupQueue.propagateEvent(new ResourceID(name, namespace));

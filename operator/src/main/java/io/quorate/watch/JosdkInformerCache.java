@@ -17,6 +17,7 @@ import io.quorate.port.objects.OperatorScope;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The caches of the group controller's JOSDK informers.
@@ -66,6 +67,9 @@ record JosdkInformerCache(String operatorNamespace, IndexerResourceCache<Resourc
 
     @Override
     public Optional<Node> node(String name) { return nodes.get(new ResourceID(name)); }
+
+    @Override
+    public Stream<Node> allNodes() { return nodes.list(); }
 
     @Override
     public List<Node> controlPlaneNodes() { return nodes.byIndex(CONTROL_PLANE, CONTROL_PLANE); }

@@ -60,6 +60,7 @@ public final class Triggers {
 
     private final IndexerResourceCache<ResourceGroup> groups;
     private final GroupDependencies dependencies;
+    private final PoolTriggers pools;
     private final Supplier<InformerCache> cache;
     private final Consumer<ResourceID> enqueue;
 
@@ -77,6 +78,7 @@ public final class Triggers {
             Consumer<ResourceID> enqueue) {
         this.groups = groups;
         this.dependencies = new GroupDependencies(groups);
+        this.pools = new PoolTriggers(groups, cache);
         this.cache = cache;
         this.enqueue = enqueue;
         groups.addIndexer(BY_NODE, Triggers::nodesOf);
@@ -85,8 +87,8 @@ public final class Triggers {
     /** The nodes in the group's spec, the owners that are still in force, and the nodes of its instances in doubt. */
     private static List<String> nodesOf(ResourceGroup group) {
         var status = Optional.ofNullable(group.getStatus());
-        var listed = Optional.ofNullable(group.getSpec()).filter(spec -> spec.nodes() != null).map(Declarations::owners)
-                .orElse(List.of()).stream();
+        var listed = Optional.ofNullable(group.getSpec()).map(_ -> Declarations.owners(group)).orElse(List.of())
+                .stream();
         var owners = status.map(ResourceGroupStatus::owners).orElse(List.of()).stream().map(OwnerStatus::node);
         var inDoubt = status.map(ResourceGroupStatus::inDoubt).orElse(List.of()).stream().map(InDoubt::node);
         return Stream.of(listed, owners, inDoubt, status.map(ResourceGroupStatus::activeNode).stream())
@@ -97,9 +99,15 @@ public final class Triggers {
         return groups.byIndex(BY_NODE, node).stream();
     }
 
-    /** Enqueues all groups of a node. */
+    /** Enqueues all groups of a node, and by the next flush those of which it could become an owner. */
     public void enqueueGroupsOn(String node) {
         groupsOn(node).map(ResourceID::fromResource).forEach(enqueue);
+        onCandidate(node);
+    }
+
+    /** The next flush enqueues the groups that need a new owner and select the node. */
+    public void onCandidate(String node) {
+        pools.onChange(node);
     }
 
     /** Enqueues the other groups that read this one. JOSDK enqueues the group itself. */
@@ -146,13 +154,15 @@ public final class Triggers {
     public void onNode(CacheEvent<Node> event) {
         if (event.changes(Triggers::planInputs)) {
             enqueueGroupsOn(event.latest().getMetadata().getName());
+            event.before().ifPresent(pools::onFormerVersion);
         }
     }
 
     private static List<Object> planInputs(Node node) {
         var taints = node.getSpec().getTaints().stream()
                 .map(t -> Arrays.asList(t.getKey(), t.getValue(), t.getEffect())).toList();
-        return List.of(Nodes.machine(node), Nodes.ready(node), Optional.ofNullable(node.getSpec().getUnschedulable()),
+        return List.of(Nodes.machine(node), Nodes.ready(node), Nodes.isLeaving(node),
+                Optional.ofNullable(node.getSpec().getUnschedulable()),
                 Optional.ofNullable(node.getMetadata().getLabels()), taints,
                 Optional.ofNullable(node.getStatus()).map(NodeStatus::getAllocatable));
     }
@@ -162,6 +172,7 @@ public final class Triggers {
         var change = NodeRecordChange.of(event);
         if (change.stateChanged()) {
             deferredNodes.add(change.node());
+            onCandidate(change.node());
         }
         if (change.capacityChanged()) {
             deferredCapacity.add(change.node());
@@ -223,6 +234,7 @@ public final class Triggers {
         drain(deferredNodes, node -> groupsOn(node).map(ResourceID::fromResource).forEach(deferredGroups::add));
         drain(deferredCapacity, node -> groupsOn(node).filter(this::readsCapacity).map(ResourceID::fromResource)
                 .forEach(deferredGroups::add));
+        deferredGroups.addAll(pools.flush());
         drain(deferredGroups, enqueue);
     }
 
@@ -233,7 +245,7 @@ public final class Triggers {
     }
 
     /** Removes each element before it is processed, so that one which is added again meanwhile is not lost. */
-    private static <T> void drain(Set<T> pending, Consumer<T> action) {
+    static <T> void drain(Set<T> pending, Consumer<T> action) {
         for (var element : List.copyOf(pending)) {
             pending.remove(element);
             action.accept(element);

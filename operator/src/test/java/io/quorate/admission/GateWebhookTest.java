@@ -19,6 +19,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Clock;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -33,7 +34,8 @@ class GateWebhookTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final ChartObjects objects = new ChartObjects("{url: 'https://127.0.0.1/gate'}");
-    private final TlsServer webhook = GateWebhook.open(0, () -> false, objects, objects, Clock.systemUTC());
+    private final TlsServer webhook = Webhook.serve(0, List.of(GateWebhook.of(() -> false, objects)), objects,
+            Clock.systemUTC());
     private HttpClient apiServer;
 
     @BeforeEach
@@ -91,7 +93,8 @@ class GateWebhookTest {
 
     @Test
     void error_for_a_port_in_use_names_the_setting() {
-        assertThatThrownBy(() -> GateWebhook.open(webhook.port(), () -> false, objects, objects, Clock.systemUTC()))
+        assertThatThrownBy(() -> Webhook.serve(webhook.port(), List.of(GateWebhook.of(() -> false, objects)), objects,
+                Clock.systemUTC()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("Cannot listen on port " + webhook.port() + " (")
                 .hasMessageEndingWith("Set QUORATE_WEBHOOK_PORT to a free port");

@@ -48,6 +48,8 @@ class AgentSyncHandlerTest {
     private final List<String> enqueued = new CopyOnWriteArrayList<>();
     private final AgentSyncHandler.Leader leader = new AgentSyncHandler.Leader() {
         @Override
+        public void onAgentAvailable(String node) {}
+        @Override
         public void onFreeze(Declaration group, String node) {}
 
         @Override

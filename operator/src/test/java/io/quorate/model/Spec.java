@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** The text of a model: what it names of the code. */
 record Spec(String text) {
 
-    static final List<Path> FILES = Stream.of("Quorate", "Voting", "Offer", "Handover")
+    static final List<Path> FILES = Stream.of("Quorate", "Voting", "Offer", "Handover", "Membership")
             .map(m -> Path.of("src/test/tla", m + ".tla"))
             .toList();
 

@@ -33,7 +33,7 @@ class ApiErrorsTest {
 
     private void start(boolean stateful) {
         world.groups.declare("db", new ResourceGroupSpec(List.of("n1", "n2", "n3"), null, null, null, null, null, null,
-                null, null, null, null), stateful, "1");
+                null, null, null, null, null), stateful, "1");
         world.power.makeReliable();
         cluster.advance(30);
         assertThat(world.running("db")).hasSize(1);

@@ -169,7 +169,8 @@ final class Controllers {
     void nodeMonitor(Map<String, Machine> machines, long millis) {
         for (var node : List.copyOf(server.nodes.values())) {
             var name = node.getMetadata().getName();
-            if (millis - machines.get(name).renewedAt > NODE_MONITOR_GRACE && ready(node)) {
+            if (machines.containsKey(name) && millis - machines.get(name).renewedAt > NODE_MONITOR_GRACE
+                    && ready(node)) {
                 server.store(new NodeBuilder(node).editStatus().editFirstCondition().withStatus("Unknown")
                         .endCondition().endStatus().build());
                 server.pods.values().stream().filter(p -> name.equals(p.getSpec().getNodeName()))

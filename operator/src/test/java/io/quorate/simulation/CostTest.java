@@ -16,7 +16,7 @@ class CostTest {
     @BeforeEach
     void startGroup() {
         world.groups.declare("db", new ResourceGroupSpec(List.of("n1", "n2", "n3"), null, null, null, null, null, null,
-                null, null, null, null), true, "1");
+                null, null, null, null, null), true, "1");
         cluster.advance(30);
         assertThat(world.running("db")).hasSize(1);
     }

@@ -27,5 +27,7 @@ enum Fault {
     /** There were agents, and groups run on without. */
     AGENTS_GONE,
     /** The node of a group that was ready to fail over lost power. */
-    PROMISED_FAILOVER
+    PROMISED_FAILOVER,
+    /** A group with {@code spec.owners} changed its list. */
+    OWNER_REPLACED
 }

@@ -80,7 +80,8 @@ final class Groups {
     /** Another owner list. */
     void list(String name, List<String> owners) {
         world.judge.listed(name);
-        change(name, s -> Votes.withOwners(s, owners));
+        change(name,
+                s -> s.owners() == null ? Votes.withOwners(s, owners) : Pools.selecting(s, Math.max(3, owners.size())));
     }
 
     void run(String name, RunPolicy run) {
@@ -90,7 +91,7 @@ final class Groups {
             pausedAt.remove(name);
         }
         change(name, s -> new ResourceGroupSpec(s.nodes(), run, s.quorum(), s.startup(), s.failover(), s.failback(),
-                s.fencing(), s.resources(), s.constraints(), s.priority(), s.objectives()));
+                s.fencing(), s.resources(), s.constraints(), s.priority(), s.objectives(), s.owners()));
         world.tell(() -> "run of " + name + " is " + run + " from now on");
     }
 

@@ -65,6 +65,7 @@ final class Judge {
     void check() {
         world.machines.keySet().stream().filter(n -> !world.ready(n)).forEach(n -> notReadyAt.put(n, world.millis));
         world.selfFencing.update();
+        world.pools.observe();
         var one = new HashMap<String, Machine.Container>();
         var where = new HashMap<String, String>();
         world.everywhere().forEach(m -> m.running(world.millis).forEach(c -> {
@@ -178,7 +179,10 @@ final class Judge {
     Set<String> listed(String group) {
         var all = listed.computeIfAbsent(group, g -> new HashSet<>());
         var declared = world.server.groups.get(group);
-        if (declared != null) {
+        if (declared != null && declared.getSpec().owners() != null) {
+            all.addAll(world.machines.keySet());
+            hosts.computeIfAbsent(group, _ -> new HashSet<>()).addAll(world.machines.keySet());
+        } else if (declared != null) {
             all.addAll(Votes.owners(declared.getSpec()));
             hosts.computeIfAbsent(group, _ -> new HashSet<>()).addAll(declared.getSpec().nodes());
         }
@@ -212,6 +216,10 @@ final class Judge {
                     () -> "3 (epochs grow): from " + before.epoch() + " to " + next.epoch() + " in " + group);
             hold(rebuilt || next.epoch() <= before.epoch() + 1,
                     () -> "3 (epochs grow by one): from " + before.epoch() + " to " + next.epoch() + " in " + group);
+        }
+        if (writing != null && before != null && declared.getSpec().owners() != null
+                && !before.owners().equals(next.owners())) {
+            world.pools.checkChange(group, before, next, writing, node -> mayVote(declared, node));
         }
         if (!rebuilt) {
             next.unsettled().stream().filter(i -> before.instance(i.podUid()).isEmpty() && !i.ungated())
@@ -248,7 +256,8 @@ final class Judge {
                 () -> "6 (progress): " + claim.node()
                         + " is left as silent, and it was not found to be before " + writing + " at " + world.millis);
         var votes = before.owners().stream().filter(this::there).toList();
-        hold(!claim.reason().equals("QuorumLost") || Votes.owners(declared.getSpec()).size() != before.owners().size()
+        hold(!claim.reason().equals("QuorumLost")
+                || Votes.owners(world.pools.effectiveSpec(group)).size() != before.owners().size()
                 || votes.size() < Votes.needed(declared.getSpec().quorum(), before.owners()),
                 () -> "6 (progress): " + claim.node() + " is left for want of quorum, and there are the votes " + votes
                         + " of " + before.owners() + " before " + writing + " at " + world.millis);
@@ -291,10 +300,7 @@ final class Judge {
         if (writing == null) {
             return;
         }
-        var grace = (long) (Math.max(SimulatedOperator.DOWN_AFTER.toMillis(),
-                Durations.parse(declared.getSpec().failover().gracePeriod()).toMillis()) * 1.01) + 1;
-        var votes = next.owners().stream().filter(n -> world.kubelet.heard.getOrDefault(n, 0L) >= writing.startedAt()
-                - grace - writing.lateness().getOrDefault(n, 0L)).toList();
+        var votes = next.owners().stream().filter(n -> mayVote(declared, n)).toList();
         hold(listed(group).contains(claim.node()) && hosts.get(group).contains(claim.node()),
                 () -> "2 (quorum first): " + group + " is claimed for " + claim.node()
                         + ", which was never in spec.nodes");
@@ -303,6 +309,13 @@ final class Judge {
                 () -> "2 (quorum first): " + group + " is claimed for " + claim.node() + " by the votes "
                         + votes + " of " + next.owners() + ", " + needed + " needed (" + writing + ", heard "
                         + world.kubelet.heard + ")");
+    }
+
+    private boolean mayVote(ResourceGroup declared, String node) {
+        var grace = (long) (Math.max(SimulatedOperator.DOWN_AFTER.toMillis(),
+                Durations.parse(declared.getSpec().failover().gracePeriod()).toMillis()) * 1.01) + 1;
+        return world.kubelet.heard.getOrDefault(node, 0L) >= writing.startedAt() - grace
+                - writing.lateness().getOrDefault(node, 0L);
     }
 
     /** Whether it is noted that the node runs in spite of its out-of-service taint. */

@@ -53,7 +53,7 @@ class LateCacheTest {
 
     private void declare(String name, ConstraintsSpec constraints) {
         world.groups.declare(name, new ResourceGroupSpec(List.of("n1", "n2", "n3"), null, null, null, null, null, null,
-                null, constraints, null, null), true, "1");
+                null, constraints, null, null, null), true, "1");
     }
 
     private List<String> nodesOf(String group) {

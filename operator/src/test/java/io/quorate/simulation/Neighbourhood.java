@@ -89,14 +89,14 @@ final class Neighbourhood {
         var specs = new ArrayList<ResourceGroupSpec>();
         for (var i = 0; i < together.size(); i++) {
             Optional.ofNullable(world.server.groups.get(together.get(i))).ifPresent(g -> {
-                specs.add(g.getSpec());
+                specs.add(world.pools.effectiveSpec(g.getMetadata().getName()));
                 required(g.getSpec(), ConstraintsSpec::sameNode).stream().filter(n -> !together.contains(n))
                         .forEach(together::add);
             });
         }
         return specs.stream().flatMap(s -> required(s, ConstraintsSpec::differentNode).stream())
                 .anyMatch(together::contains)
-                || specs.getFirst().nodes().stream()
+                || specs.size() > 1 && specs.getFirst().nodes().stream()
                         .noneMatch(n -> specs.stream().allMatch(s -> s.nodes().contains(n)));
     }
 

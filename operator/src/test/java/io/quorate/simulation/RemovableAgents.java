@@ -1,10 +1,12 @@
 package io.quorate.simulation;
 
 import io.quorate.agents.AgentRegistry;
+import io.quorate.core.fence.FenceState.Presence;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.state.AgentObservations;
 import io.quorate.core.state.Agents;
 import io.quorate.core.voting.VotingConfig;
+import java.util.OptionalLong;
 
 /** An operator's view of the agents. It is empty once they are uninstalled, because the chart then restarts the operator. */
 record RemovableAgents(NodeAgents agents, AgentRegistry registry) implements Agents {
@@ -18,4 +20,10 @@ record RemovableAgents(NodeAgents agents, AgentRegistry registry) implements Age
 
     @Override
     public void seal(String groupUid, VotingConfig config) { source().seal(groupUid, config); }
+
+    @Override
+    public Presence presence(String node) { return source().presence(node); }
+
+    @Override
+    public OptionalLong latestEpoch(String groupUid) { return source().latestEpoch(groupUid); }
 }

@@ -24,6 +24,8 @@ final class Schedule {
     private final Set<String> cutOff = new HashSet<>();
     private final Set<String> stalled = new HashSet<>();
     private final List<Late> inFlight = new ArrayList<>();
+    /** Negative seeds have groups with {@code spec.owners}, in a pool that changes. */
+    private final boolean pooled;
     private boolean over;
     private int depth;
 
@@ -32,6 +34,7 @@ final class Schedule {
 
     Schedule(long seed, boolean telling) {
         random = new Random(seed * 7919L + 17);
+        pooled = seed < 0;
         world = new World(random, telling);
         people = new People(world);
         if (random.nextBoolean()) {
@@ -40,7 +43,7 @@ final class Schedule {
         var size = random.nextInt(20);
         var nodes = size == 0 ? 9 : size < 10 ? 5 : fewest() + random.nextInt(3);
         var groups = size == 0 ? 12 : size < 10 ? 4 : 1 + random.nextInt(2);
-        IntStream.rangeClosed(1, nodes).forEach(i -> world.buy("n" + i));
+        IntStream.rangeClosed(1, pooled ? Math.max(4, nodes) : nodes).forEach(i -> world.buy("n" + i));
         if (random.nextBoolean()) {
             world.power.install();
         }
@@ -60,7 +63,8 @@ final class Schedule {
         var owners = new ArrayList<>(world.machines.keySet());
         Collections.shuffle(owners, random);
         var some = owners.subList(0, Math.min(owners.size(), fewest() + random.nextInt(4)));
-        var spec = wishes.spec(List.copyOf(some), List.copyOf(world.server.groups.keySet()));
+        var listed = wishes.spec(List.copyOf(some), List.copyOf(world.server.groups.keySet()));
+        var spec = pooled && random.nextInt(4) > 0 ? Pools.selecting(listed, random.nextInt(4) == 0 ? 4 : 3) : listed;
         var cpu = wishes.cpu();
         var stateful = random.nextBoolean();
         world.groups.declare(name, spec, stateful, cpu);
@@ -177,7 +181,9 @@ final class Schedule {
 
     private void event() {
         var dice = random.nextInt(100);
-        if (dice < 48) {
+        if (pooled && dice < 6) {
+            world.pools.change(target(), people);
+        } else if (dice < 48) {
             work();
         } else if (dice < 68) {
             time(random.nextInt(4) == 0 ? 25 : 1 + random.nextInt(8));

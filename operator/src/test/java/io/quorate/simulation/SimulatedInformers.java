@@ -146,6 +146,8 @@ final class SimulatedInformers implements InformerCache {
         triggers.flushDeferred();
     }
 
+    void onCandidate(String node) { triggers.onCandidate(node); }
+
     boolean hasRelocations(ResourceGroup group) {
         return relocations.cache.values().stream()
                 .anyMatch(r -> r.getSpec().group().equals(group.getMetadata().getName()));
@@ -190,6 +192,9 @@ final class SimulatedInformers implements InformerCache {
 
     @Override
     public Optional<Node> node(String name) { return Optional.ofNullable(nodes.cache.get(name)); }
+
+    @Override
+    public Stream<Node> allNodes() { return nodes.cache.values().stream(); }
 
     @Override
     public List<Node> controlPlaneNodes() { return List.of(); }

@@ -5,7 +5,8 @@ import io.quorate.agents.AgentSyncHandler;
 import io.quorate.core.spec.Declaration;
 
 /** The counterpart of {@code AgentCoordinator} in a simulated operator. */
-record SimulatedLeader(World world, AgentRegistry registry, WorkQueue queue) implements AgentSyncHandler.Leader {
+record SimulatedLeader(World world, AgentRegistry registry, WorkQueue queue,
+        SimulatedInformers informers) implements AgentSyncHandler.Leader {
 
     @Override
     public boolean isDeleted(String name, String uid) {
@@ -20,4 +21,7 @@ record SimulatedLeader(World world, AgentRegistry registry, WorkQueue queue) imp
 
     @Override
     public void onFreeze(Declaration group, String node) { world.tell(() -> group.name() + " was frozen on " + node); }
+
+    @Override
+    public void onAgentAvailable(String node) { informers.onCandidate(node); }
 }

@@ -124,7 +124,7 @@ final class SimulatedOperator {
 
     /** What tells agents of groups. */
     AgentSyncHandler.Leader agents() {
-        return new SimulatedLeader(world, book.orElseThrow(), queue);
+        return new SimulatedLeader(world, book.orElseThrow(), queue, informers);
     }
 
     /** What it said of the group last. */

@@ -27,6 +27,7 @@ class SimulationTest {
     private static final int MOST = 20_000;
     private static final int SCHEDULES = Integer.getInteger("schedules", FULL ? MOST / 2 : 300);
     private static final int FIXED_SCHEDULES = 50;
+    private static final int FIXED_POOL_SCHEDULES = 25;
     private static final int STRETCH = 200;
 
     /** By fault, in how many schedules it has occurred. */
@@ -36,6 +37,14 @@ class SimulationTest {
     void invariants_hold_in_a_fixed_set_of_schedules() {
         assumeTrue(System.getProperty("seed") == null, "only one schedule was requested");
         assertThat(allBroken(0, FIXED_SCHEDULES)).isEmpty();
+    }
+
+    @Test
+    void invariants_hold_in_a_fixed_set_of_schedules_with_node_pools() {
+        assumeTrue(System.getProperty("seed") == null, "only one schedule was requested");
+
+        assertThat(allBroken(-FIXED_POOL_SCHEDULES, FIXED_POOL_SCHEDULES)).isEmpty();
+        assertThat(occurred).containsKey(Fault.OWNER_REPLACED);
     }
 
     @Test
@@ -55,6 +64,8 @@ class SimulationTest {
             var began = System.nanoTime();
             var next = done < SCHEDULES ? Math.min(SCHEDULES - done, MOST) : STRETCH;
             broken.addAll(allBroken(first + done, next));
+            // A third as many schedules have node pools. Their seeds are negative.
+            broken.addAll(allBroken(-(first + done) - next / 3, next / 3));
             done += next;
             System.out.printf("simulation: %,d schedules from -Dfirst=%d on, %.0f a second on %d cores%n", done, first,
                     next * 1e9 / (System.nanoTime() - began), Runtime.getRuntime().availableProcessors());

@@ -40,6 +40,6 @@ final class Votes {
                         quorum.onLoss(),
                         hasVoter ? List.of(owners.getLast()) : null),
                 spec.startup(), spec.failover(), spec.failback(), spec.fencing(), spec.resources(), spec.constraints(),
-                spec.priority(), spec.objectives());
+                spec.priority(), spec.objectives(), null);
     }
 }

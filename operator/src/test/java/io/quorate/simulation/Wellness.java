@@ -41,9 +41,15 @@ final class Wellness {
         if (report == null || Groups.deleting(declared)) {
             return false;
         }
-        var spec = declared.getSpec();
+        var spec = world.pools.effectiveSpec(group);
         if (spec.run() == RunPolicy.Paused) {
             return true;
+        }
+        if (spec.owners() != null && spec.nodes().isEmpty()) {
+            return world.pools.available().size() < spec.owners().count();
+        }
+        if (spec.owners() != null && couldReplaceAnOwner(spec, report)) {
+            return false;
         }
         if (spec.run() == RunPolicy.Stopped) {
             return stopped(group)
@@ -69,6 +75,14 @@ final class Wellness {
                     && (report.condition("Suspended").answer() == Answer.TRUE || !report.doubts().isEmpty());
             case Freeze -> report.condition("Ready").answer() == Answer.FALSE;
         };
+    }
+
+    /** Returns whether an active group still has a standby that is off or excluded, although a node could replace it. */
+    private boolean couldReplaceAnOwner(ResourceGroupSpec spec, Report report) {
+        var available = world.pools.available();
+        return report.condition("Ready").reason().equals("Active") && !spec.nodes().containsAll(available)
+                && spec.nodes().stream()
+                        .anyMatch(n -> !available.contains(n) && !report.activeNode().orElseThrow().equals(n));
     }
 
     /** A part finds no room, and what runs well is not stopped for a place where the group has failed lately. */

@@ -36,6 +36,7 @@ final class World {
     final Suspension suspension = new Suspension(this);
     final Strangers strangers = new Strangers(this);
     final Neighbourhood neighbourhood = new Neighbourhood(this);
+    final Pools pools = new Pools(this);
     final Kubelet kubelet;
     final FalseFences falseFences = new FalseFences(this);
     final Judge judge;

@@ -792,3 +792,19 @@
 - {rule: "agent: shutting down expires the permits that nobody will renew", file: agent/pods/PodSupervisor.java, find: "permit.get().asExpired()", replace: "permit.get()"}
 - {rule: "agent: a frozen pod does not resume when its group is deleted", file: agent/pods/PodSupervisor.java, find: "deleted && permit.get().isValid(bootId, uptime.get())", replace: "deleted"}
 - {rule: "agent: a lease is not released while a pod of its group is left", file: agent/pods/PodSupervisor.java, find: "&& !groupsWithPods.contains(assignment.groupUid())", replace: ""}
+# Owners by label
+- {rule: "pool: the claimed node is never replaced", file: core/owners/Vacancy.java, find: ".filter(owner -> !isInUse(s, owner.node()))", replace: ""}
+- {rule: "pool: the node of an instance in doubt is never replaced", file: core/owners/Vacancy.java, find: "instance -> instance.node().equals(node)", replace: "instance -> false"}
+- {rule: "pool: a silent owner keeps its place for replaceAfter", file: core/owners/Vacancy.java, find: "r.since().plus(pool.replaceAfter())", replace: "r.since()"}
+- {rule: "pool: a replacement needs quorum under the old list", file: core/owners/OwnerSelection.java, find: "!s.quorum().yes() || ", replace: ""}
+- {rule: "pool: a replacement needs quorum under the new list", file: core/owners/OwnerSelection.java, find: " || !Quorum.of(s.state(), proposal.owners()).yes()", replace: ""}
+- {rule: "pool: the voters follow before the next replacement", file: core/owners/OwnerSelection.java, find: "outrunsVoters(s, proposal))", replace: "false)"}
+- {rule: "pool: nothing is replaced during a stop", file: core/owners/OwnerSelection.java, find: "i -> !i.ungated()", replace: "i -> false"}
+- {rule: "pool: nothing is replaced while paused", file: core/owners/OwnerSelection.java, find: "s.declared().run() == Declaration.Run.PAUSED", replace: "false"}
+- {rule: "pool: a minority replaces no silent owner", file: core/owners/OwnerSelection.java, find: "v -> v.cause() == Vacancy.Cause.DELETED", replace: "v -> true"}
+- {rule: "pool: deleted owners are replaced only if that restores the quorum", file: core/owners/OwnerSelection.java, find: "list -> Quorum.of(s.state(), list).yes()", replace: "list -> true"}
+- {rule: "pool: no new majority while an agent knows a later epoch", file: core/owners/OwnerSelection.java, find: "latest.getAsLong() > s.record().epoch()", replace: "false"}
+- {rule: "pool: no new majority before the agents have connected", file: core/owners/OwnerSelection.java, find: "s.state().surroundings().pool().latestEpoch()", replace: "java.util.OptionalLong.of(s.state().surroundings().pool().latestEpoch().orElse(0))"}
+- {rule: "pool: the list does not shrink without a candidate", file: core/owners/OwnerSelection.java, find: "list -> list.size() == size", replace: "list -> true"}
+- {rule: "pool: the first list is complete", file: core/owners/OwnerCandidates.java, find: "first.size() == pool.get().count()", replace: "true"}
+- {rule: "pool: only an online node is a candidate", file: core/owners/OwnerCandidates.java, find: "state.standing(n) == NodeHealth.ONLINE", replace: "true"}

@@ -3,6 +3,7 @@ package io.quorate.observe.capacity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.quorate.api.v1alpha1.Names;
 import io.quorate.core.record.Workload;
 import io.quorate.core.state.NextPods;
 import io.quorate.observe.workload.PodReading;
@@ -70,6 +71,13 @@ public final class NextPodReading {
                         .flatMap(workload -> replacement(resource, workload, (live.isEmpty() ? pods : live).getLast()))
                         .map(List::of).orElse(live);
         next.addAll(candidates);
+        if (found.map(WorkloadReading.Found::workload).orElse(null) instanceof Workload.Valid workload
+                && (workload.isOpaque() || workload.kind().equals("ReplicaSet"))) {
+            risks.add(NextPods
+                    .unverified("Quorate cannot check the pod template of " + workload.kind() + " " + workload.name()
+                            + ". It assumes that the next pod is like the current one, including the label "
+                            + Names.GROUP_LABEL + "."));
+        }
         var ownLabels = found.flatMap(WorkloadReading.Found::maker).map(WorkloadReading.Maker::selector)
                 .orElse(Map.of());
         var rules = candidates.stream().flatMap(pod -> SchedulingRules.unevaluated(pod, ownLabels).stream()).distinct()

@@ -61,6 +61,12 @@ public final class RoomReading {
                     : pods.stream().mapToInt(NodeLoads::priority).min().orElse(Integer.MIN_VALUE);
         }
 
+        /** Returns whether the node's labels and taints admit the pods, and it can reach their volumes. Makes no request. */
+        public boolean suits(Node node) {
+            return Barriers.of(node, pods, volumes).isEmpty() && Barriers.promised(node, claims).findAny().isEmpty()
+                    && Barriers.taints(node, pods).isEmpty();
+        }
+
         /** What the node has for it. */
         public ObservedNode.Room on(Node node, Optional<NodeRecord> record) {
             var barriers = Stream.concat(Barriers.of(node, pods, volumes).stream(), Barriers.promised(node, claims))

@@ -18,7 +18,7 @@ import io.quorate.core.record.Machine;
 import io.quorate.core.state.ObservedFence;
 import io.quorate.core.state.ObservedNode.Fencer;
 import io.quorate.observe.heartbeat.Heartbeats;
-import io.quorate.observe.policy.Selection;
+import io.quorate.observe.policy.LabelSelectors;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -27,7 +27,6 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -245,10 +244,6 @@ public final class Fences {
         if (selector == null || node.isEmpty()) {
             return selector == null;
         }
-        var labels = Optional.ofNullable(node.get().getMetadata().getLabels()).orElse(Map.of());
-        var equal = Optional.ofNullable(selector.getMatchLabels()).orElse(Map.of()).entrySet().stream()
-                .allMatch(e -> e.getValue().equals(labels.get(e.getKey())));
-        return equal && Optional.ofNullable(selector.getMatchExpressions()).orElse(List.of()).stream()
-                .allMatch(e -> new Selection(e.getKey(), e.getOperator(), e.getValues()).meets(labels));
+        return LabelSelectors.matches(selector, node.get().getMetadata().getLabels());
     }
 }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads Nodes. */
 public final class Nodes {
@@ -22,7 +23,23 @@ public final class Nodes {
     /** Value of the taint where Quorate set it itself: no evidence, but a consequence of it. */
     public static final String OWN = "quorate";
 
+    /** The taints that Karpenter, the Cluster Autoscaler and GKE set on a node before they remove it. */
+    private static final Set<String> LEAVING = Set.of("karpenter.sh/disrupted", "karpenter.sh/disruption",
+            "ToBeDeletedByClusterAutoscaler",
+            "cloud.google.com/impending-node-termination");
+
     private Nodes() {}
+
+    /** Returns whether the Node is being deleted, or is about to be. */
+    public static boolean isLeaving(Node node) {
+        return node.getMetadata().getDeletionTimestamp() != null
+                || node.getSpec().getTaints().stream().anyMatch(t -> LEAVING.contains(t.getKey()));
+    }
+
+    /** Returns whether the node is cordoned or leaving, as it is during a drain. */
+    public static boolean isDraining(Node node) {
+        return Boolean.TRUE.equals(node.getSpec().getUnschedulable()) || isLeaving(node);
+    }
 
     public static ObservedNode of(String name, Optional<Node> found, Heartbeats heartbeats, long askedAt,
             List<NodeFence> fences, List<FencingMethod> methods, Optional<String> remediation,

@@ -12,10 +12,11 @@ import io.quorate.api.v1alpha1.NeighbourSpec;
 import io.quorate.api.v1alpha1.ObjectivesSpec;
 import io.quorate.api.v1alpha1.OnKubeletFailure;
 import io.quorate.api.v1alpha1.OnLoss;
+import io.quorate.api.v1alpha1.OwnerStatus;
 import io.quorate.api.v1alpha1.QuorumRule;
 import io.quorate.api.v1alpha1.QuorumSpec;
 import io.quorate.api.v1alpha1.ResourceGroup;
-import io.quorate.api.v1alpha1.ResourceGroupSpec;
+import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.api.v1alpha1.ResourceSpec;
 import io.quorate.api.v1alpha1.RunPolicy;
 import io.quorate.api.v1alpha1.StartupKind;
@@ -30,6 +31,7 @@ import io.quorate.core.spec.FailbackPolicy;
 import io.quorate.core.spec.FailoverPolicy;
 import io.quorate.core.spec.FailoverPolicy.FailureLimit;
 import io.quorate.core.spec.FencingPolicy;
+import io.quorate.core.spec.OwnerPool;
 import io.quorate.core.spec.QuorumPolicy;
 import io.quorate.core.spec.Resource;
 import io.quorate.core.spec.StartupPolicy;
@@ -38,6 +40,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,19 +56,36 @@ public final class Declarations {
     public static Declaration of(ResourceGroup group) {
         var meta = group.getMetadata();
         var spec = group.getSpec();
-        return new Declaration(meta.getNamespace(), meta.getName(), meta.getUid(), owners(spec), run(spec.run()),
+        return new Declaration(meta.getNamespace(), meta.getName(), meta.getUid(), owners(group), run(spec.run()),
                 Optional.ofNullable(spec.priority()).orElse(0),
                 quorum(Optional.ofNullable(spec.quorum())), startup(Optional.ofNullable(spec.startup())),
                 failover(Optional.ofNullable(spec.failover())), failback(Optional.ofNullable(spec.failback())),
                 fencing(Optional.ofNullable(spec.fencing())), resources(spec.resources()),
                 constraints(meta.getNamespace(), Optional.ofNullable(spec.constraints())),
                 Optional.ofNullable(spec.objectives()).map(ObjectivesSpec::recovery).map(Durations::parse),
-                meta.getDeletionTimestamp() != null);
+                meta.getDeletionTimestamp() != null,
+                Optional.ofNullable(spec.owners()).map(pool -> new OwnerPool(LabelSelectors.describe(pool.selector()),
+                        Objects.requireNonNullElse(pool.count(), 3),
+                        span(Optional.ofNullable(pool.replaceAfter()), Duration.ofMinutes(5)),
+                        Optional.ofNullable(meta.getCreationTimestamp()).map(Instant::parse).orElse(Instant.EPOCH))));
     }
 
-    /** Returns the nodes that may run the group, followed by those that only vote. */
-    public static List<String> owners(ResourceGroupSpec spec) {
-        return Stream.concat(spec.nodes().stream(), voters(Optional.ofNullable(spec.quorum())).stream()).toList();
+    /** Returns the nodes that may run the group, followed by those that only vote. With {@code spec.owners}, the status lists them. */
+    public static List<String> owners(ResourceGroup group) {
+        var spec = group.getSpec();
+        return spec.nodes() == null
+                ? Optional.ofNullable(group.getStatus()).map(ResourceGroupStatus::owners).orElse(List.of()).stream()
+                        .map(OwnerStatus::node).toList()
+                : Stream.concat(spec.nodes().stream(), voters(Optional.ofNullable(spec.quorum())).stream()).toList();
+    }
+
+    /** Returns whether a drain of the group's node has to wait for an owner that can take over. */
+    public static boolean blocksDrain(ResourceGroup group) {
+        var declared = of(group);
+        return Optional.ofNullable(group.getSpec().failover()).map(FailoverSpec::blockDrain)
+                .orElse(declared.pool().isPresent())
+                && declared.run() == Declaration.Run.ALWAYS && declared.failover().kind() != FailoverPolicy.Kind.NEVER
+                && !declared.deleting();
     }
 
     private static List<String> voters(Optional<QuorumSpec> spec) {

@@ -47,7 +47,9 @@ final class IdleReading {
                             () -> next(last, d.getMetadata(), failure(d), since)))
                     .orElseGet(Workload.None::new);
             case Workload.JOB -> job(namespace, last, since, names);
-            default -> new Workload.None();
+            case "ReplicaSet" -> api.replicaSet(namespace, name).filter(s -> names.test(s.getSpec().getTemplate()))
+                    .map(s -> scaled(last, s.getSpec().getReplicas()).orElse(last)).orElseGet(Workload.None::new);
+            default -> last.isOpaque() ? last : new Workload.None();
         };
     }
 

@@ -29,6 +29,7 @@ public final class PodReading {
     /** The name that no other program has. */
     private static final String KUBELET = "kubelet";
     private static final String FAILED = "Failed";
+    private static final String DEFAULT_SCHEDULER = "default-scheduler";
 
     /** Of a scheduler's message, which tells of each kind of node: it goes into records and conditions. */
     private static final int LONGEST = 1024;
@@ -215,8 +216,11 @@ public final class PodReading {
         if (unplaced.isPresent()) {
             return unplaced.map(c -> c.getMessage()).map(m -> m.substring(0, Math.min(m.length(), LONGEST))).orElse("");
         }
-        return restartable(pod)
-                .filter(s -> s.getState() != null && s.getState().getWaiting() != null)
+        var scheduler = Objects.requireNonNullElse(pod.getSpec().getSchedulerName(), DEFAULT_SCHEDULER);
+        if (pod.getSpec().getNodeName() == null && !gated(pod) && !scheduler.equals(DEFAULT_SCHEDULER)) {
+            return "waiting for the scheduler " + scheduler + "; check that it is running";
+        }
+        return restartable(pod).filter(s -> s.getState() != null && s.getState().getWaiting() != null)
                 .map(s -> s.getName() + ": " + s.getState().getWaiting().getReason()).findFirst().orElse("");
     }
 

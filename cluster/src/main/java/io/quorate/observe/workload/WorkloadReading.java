@@ -49,31 +49,29 @@ public final class WorkloadReading {
         }
     }
 
-    /** A controller, and the labels by which it knows its pods. */
-    public record Maker(Controller controller, Map<String, String> selector) {}
-
-    record Controller(String api, String kind, String name) {
-
-        static Controller of(OwnerReference owner) {
-            return new Controller(owner.getApiVersion(), owner.getKind(), owner.getName());
-        }
-
-        static Controller of(Workload.Valid workload) {
-            return new Controller(workload.kind().equals(Workload.JOB) ? "batch/v1" : APPS, workload.kind(),
-                    workload.name());
-        }
-
-        /** The kind, if it is Kubernetes' own and not that of another API of the same name. */
-        String own() {
-            return OWN.contains(api) ? kind : "";
-        }
-
-        String words() { return kind + " " + name + (own().isEmpty() ? " (" + api + ")" : ""); }
+    /**
+     * A controller, and how its pods are recognized.
+     *
+     * @param containers for a controller without a known selector: the names of the containers of its pods
+     */
+    public record Maker(Controller controller, Map<String, String> selector, Set<String> containers) {
+        public Maker(Controller controller, Map<String, String> selector) { this(controller, selector, Set.of()); }
     }
 
-    private static final String APPS = "apps/v1";
-    private static final Set<String> OWN = Set.of("v1", APPS, "batch/v1");
+    /** @param kind includes the API group, as in {@code Rollout.argoproj.io}, unless the kind is one of Kubernetes' own */
+    record Controller(String kind, String name) {
+        static Controller of(OwnerReference owner) {
+            var api = owner.getApiVersion();
+            return new Controller(OWN.contains(api) ? owner.getKind() : owner.getKind() + "." + api.split("/", -1)[0],
+                    owner.getName());
+        }
 
+        static Controller of(Workload.Valid workload) { return new Controller(workload.kind(), workload.name()); }
+
+        String words() { return kind + " " + name; }
+    }
+
+    private static final Set<String> OWN = Set.of("v1", "apps/v1", "batch/v1");
     private static final Found NONE = new Found(new Workload.None());
 
     private final ApiReader api;
@@ -101,14 +99,15 @@ public final class WorkloadReading {
         var makers = new LinkedHashMap<Pod, Controller>();
         for (var pod : pods) {
             controller(pod).ifPresentOrElse(owner -> maker(namespace, owner).ifPresent(m -> makers.put(pod, m)),
-                    () -> makers.put(pod, new Controller("v1", Workload.POD, pod.getMetadata().getName())));
+                    () -> makers.put(pod, new Controller(Workload.POD, pod.getMetadata().getName())));
         }
         var all = new LinkedHashSet<>(makers.values());
         var former = last.map(Controller::of);
         if (all.isEmpty()) {
             return NONE;
         }
-        var next = last.filter(_ -> !all.equals(Set.of(former.get())))
+        // An opaque controller without pods may be gone, so it does not keep its place.
+        var next = last.filter(w -> !all.equals(Set.of(former.get())) && (!w.isOpaque() || all.contains(former.get())))
                 .map(w -> idle.of(namespace, group, resource, w, since)).filter(WorkloadReading::goesOn);
         if (next.isPresent() && !all.contains(former.get()) && next.get() instanceof Workload.Refused) {
             return aside(new Found(next.get()), makers, former.get(), resource);
@@ -151,18 +150,18 @@ public final class WorkloadReading {
         var others = all.stream().filter(m -> former.filter(m::equals).isEmpty()).toList();
         var running = makers.keySet().stream().filter(p -> !PodReading.gated(p)).map(makers::get)
                 .filter(others::contains).distinct().toList();
-        var lasting = others.stream().filter(m -> !m.own().equals(Workload.JOB)).toList();
+        var lasting = others.stream().filter(m -> !m.kind().equals(Workload.JOB)).toList();
         return Stream.of(all, others, running.isEmpty() ? lasting : running).filter(some -> some.size() == 1)
                 .map(List::getFirst).findFirst();
     }
 
     /** With what waits at the gate beside the pod that the group runs. */
     private static Found aside(Found found, Map<Pod, Controller> makers, Controller own, String resource) {
-        var aside = new HashMap<String, String>();
+        var aside = new HashMap<>(found.aside());
         makers.keySet().stream().filter(PodReading::gated).forEach(pod -> {
             var maker = makers.get(pod);
             if (!maker.equals(own)) {
-                var job = maker.own().equals(Workload.JOB);
+                var job = maker.kind().equals(Workload.JOB);
                 aside.put(pod.getMetadata().getUid(), maker.words() + " is not the group's workload, which is "
                         + own.words() + "; remove the label " + Names.GROUP_LABEL + " from the pod template of "
                         + (job ? "its CronJob or chart" : maker.words()) + parts(resource)
@@ -193,7 +192,7 @@ public final class WorkloadReading {
     /** Empty for a ReplicaSet that is gone: its pods follow it, and say nothing about the workload there is now. */
     private Optional<Controller> maker(String namespace, OwnerReference owner) {
         var direct = Controller.of(owner);
-        return direct.own().equals("ReplicaSet")
+        return direct.kind().equals("ReplicaSet")
                 ? api.replicaSet(namespace, owner.getName())
                         .map(set -> controller(set).map(Controller::of).orElse(direct))
                 : Optional.of(direct);
@@ -202,16 +201,37 @@ public final class WorkloadReading {
     private Found check(String namespace, String group, Controller controller, Map<Pod, Controller> makers) {
         var name = controller.name();
         var pods = makers.keySet().stream().filter(p -> makers.get(p).equals(controller)).toList();
-        return switch (controller.own()) {
+        return switch (controller.kind()) {
             case "StatefulSet" -> api.statefulSet(namespace, name).map(s -> statefulSet(s, controller, group, pods))
                     .orElse(NONE);
             case "Deployment" ->
                 api.deployment(namespace, name).map(d -> deployment(d, controller, group, pods)).orElse(NONE);
             case Workload.JOB -> api.job(namespace, name).map(j -> job(j, controller, group)).orElse(NONE);
             case Workload.POD -> new Found(new Workload.Valid(controller.kind(), name));
-            default -> invalid(controller.words()
-                    + " is not a supported workload; use a StatefulSet, Deployment or Job");
+            case "DaemonSet", "Node" ->
+                invalid(controller.words() + " ties each of its pods to one node, so they cannot move; use a"
+                        + " StatefulSet or Deployment instead");
+            default -> pods.isEmpty()
+                    ? new Found(new Workload.Valid(controller.kind(), name))
+                    : other(controller, group, pods);
         };
+    }
+
+    /** Checks what can be checked of any other controller: the ReplicaSets through which it creates its pods, if it uses any. */
+    private Found other(Controller controller, String group, List<Pod> pods) {
+        var sets = pods.stream().filter(p -> p.getMetadata().getDeletionTimestamp() == null).flatMap(p -> controller(p)
+                .filter(owner -> Controller.of(owner).kind().equals("ReplicaSet"))
+                .flatMap(owner -> api.replicaSet(p.getMetadata().getNamespace(), owner.getName())).stream()).toList();
+        var workload = sets.stream()
+                .flatMap(set -> unlabelled(new Controller("ReplicaSet", set.getMetadata().getName()),
+                        set.getSpec().getTemplate(), group).stream())
+                .findFirst().<Workload>map(problem -> new Workload.Invalid(List.of(problem)))
+                .orElse(new Workload.Valid(controller.kind(), controller.name()));
+        var maker = sets.isEmpty()
+                ? new Maker(controller, Map.of(), ControlledPods.containers(pods.getFirst()))
+                : new Maker(controller, ControlledPods.selectorOfAllRevisions(sets.getFirst()));
+        return new Found(workload, Optional.empty(), Optional.of(maker), Optional.empty(),
+                ControlledPods.surplus(controller, pods));
     }
 
     private static Found job(Job job, Controller controller, String group) {
@@ -305,6 +325,14 @@ public final class WorkloadReading {
      * lost its controller counts, too; a pod of another group that never had one is a workload of its own.
      */
     public List<Pod> others(String namespace, String group, Maker maker) {
+        if (!maker.containers().isEmpty()) {
+            // An operator's object may also own pods with other roles, which have other containers.
+            return api.podsWithLabels(namespace, Map.of()).stream()
+                    .filter(p -> !PodReading.group(p).equals(Optional.of(group))
+                            && ControlledPods.containers(p).equals(maker.containers()))
+                    .filter(p -> controller(p).map(Controller::of).filter(maker.controller()::equals).isPresent())
+                    .toList();
+        }
         return maker.selector().isEmpty()
                 ? List.of()
                 : api.podsWithLabels(namespace, maker.selector()).stream()

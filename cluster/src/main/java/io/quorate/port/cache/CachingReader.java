@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Routes each read for one group to the API server, an informer cache or an earlier result, as its {@link ReadMode} defines. */
 public sealed class CachingReader implements ApiReader permits CachingApi {
@@ -66,6 +67,11 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
     /** Lists the nodes that run an API server or etcd. Always served from the informer cache. */
     public List<Node> cachedControlPlaneNodes() {
         return informers().controlPlaneNodes();
+    }
+
+    /** Lists all nodes. Always served from the informer cache. */
+    public Stream<Node> cachedNodes() {
+        return informers().allNodes();
     }
 
     /** Lists all NodeFences. Always served from the informer cache. */

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.StatusDetails;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -43,6 +44,7 @@ import io.quorate.port.Api;
 import io.quorate.port.ApiException;
 import io.quorate.port.FencingApi;
 import io.quorate.port.SecretApi;
+import io.quorate.port.ValidatingWebhookApi;
 import io.quorate.port.objects.ObjectTrimmer;
 import io.quorate.port.objects.OperatorScope;
 import io.quorate.port.objects.Unreadable;
@@ -54,7 +56,7 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /** A real API server. Reads carry no resourceVersion, so they are consistent. */
-public final class KubernetesApi implements Api, FencingApi, AdmissionApi, SecretApi, AgentApi {
+public final class KubernetesApi implements Api, FencingApi, AdmissionApi, SecretApi, AgentApi, ValidatingWebhookApi {
 
     private static final String LEASES = "kube-node-lease";
 
@@ -418,6 +420,14 @@ public final class KubernetesApi implements Api, FencingApi, AdmissionApi, Secre
     public Optional<MutatingWebhookConfiguration> webhook(String name) {
         return find(() -> client.admissionRegistration().v1().mutatingWebhookConfigurations().withName(name).get());
     }
+
+    @Override
+    public Optional<ValidatingWebhookConfiguration> validatingWebhook(String name) {
+        return find(() -> client.admissionRegistration().v1().validatingWebhookConfigurations().withName(name).get());
+    }
+
+    @Override
+    public void update(ValidatingWebhookConfiguration webhook) { call(() -> client.resource(webhook).update()); }
 
     @Override
     public void update(MutatingWebhookConfiguration webhook) {

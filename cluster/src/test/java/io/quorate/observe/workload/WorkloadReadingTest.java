@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,14 +64,43 @@ class WorkloadReadingTest {
         assertProblem(told, pod);
     }
 
-    @ParameterizedTest(name = "{0} {1}")
-    @CsvSource(delimiter = '|', textBlock = """
-            example.com/v1           | Job         | Job db (example.com/v1) is not a supported workload; use a StatefulSet, Deployment or Job
-            apps/v1                  | DaemonSet   | DaemonSet db is not a supported workload
-            apps.kruise.io/v1beta1   | StatefulSet | StatefulSet db (apps.kruise.io/v1beta1) is not a supported workload
-            """)
-    void other_controllers_are_told_so(String api, String kind, String told) {
-        assertProblem(told, pod(api, kind, "db"));
+    @ParameterizedTest
+    @CsvSource({"example.com/v1, Job, Job.example.com",
+            "apps.kruise.io/v1beta1, StatefulSet, StatefulSet.apps.kruise.io",
+            "v1, ReplicationController, ReplicationController"})
+    void any_controller_is_valid_and_is_not_taken_for_a_built_in_kind(String api, String kind, String recorded) {
+        assertThat(read(pod(api, kind, "db")).workload()).isEqualTo(new Workload.Valid(recorded, "db"));
+    }
+
+    @Test
+    void a_daemon_set_is_invalid() {
+        assertProblem("DaemonSet db ties each of its pods to one node", pod("DaemonSet", "db"));
+    }
+
+    @Test
+    void an_opaque_controller_without_pods_gives_way_to_another() {
+        var last = Optional.of(new Workload.Valid("Machine.example.com", "old"));
+
+        assertThat(read(last).workload()).isEqualTo(last.get());
+        assertThat(read(last, gated(pod("example.com/v1", "Machine", "new"))).workload())
+                .isEqualTo(new Workload.Valid("Machine.example.com", "new"));
+    }
+
+    @Test
+    void unlabelled_pods_of_an_opaque_controller_count_if_they_have_the_same_containers() {
+        UnaryOperator<String> create = container -> client
+                .resource(new PodBuilder(pod("example.com/v1", "Machine", "db")).editMetadata().withName(container)
+                        .withUid(null).endMetadata().editSpec().addNewContainer().withName(container).endContainer()
+                        .endSpec().build())
+                .create().getMetadata().getName();
+        var twin = create.apply("compute");
+        var _ = create.apply("exporter");
+        var next = new PodBuilder(gated(pod("example.com/v1", "Machine", "db"))).editSpec().addNewContainer()
+                .withName("compute").endContainer().endSpec().build();
+
+        assertThat(new WorkloadReading(new KubernetesApi(client, "quorate-system")).others("shop", "orders-db",
+                read(next).maker().orElseThrow()))
+                .extracting(p -> p.getMetadata().getName()).containsExactly(twin);
     }
 
     @Test
@@ -162,10 +192,15 @@ class WorkloadReadingTest {
     }
 
     @Test
-    void a_bare_replica_set_is_none_either() {
-        replicaSet("db-1", "");
+    void a_replica_set_of_another_controller_needs_the_label_in_its_template() {
+        client.resource(
+                "---\n{apiVersion: apps/v1, kind: ReplicaSet, metadata: {namespace: shop, name: db-1, ownerReferences: ["
+                        + owner("argoproj.io/v1alpha1", "Rollout", "db")
+                        + "]}, spec: {template: {metadata: {labels: {app: db}}}}}")
+                .create();
 
-        assertProblem("ReplicaSet db-1 is not a supported workload", pod("ReplicaSet", "db-1"));
+        assertProblem("ReplicaSet db-1: spec.template.metadata.labels lacks quorate.io/group",
+                pod("ReplicaSet", "db-1"));
     }
 
     @Test
@@ -347,7 +382,7 @@ class WorkloadReadingTest {
 
     private static Pod pod(String api, String kind, String controller) {
         return Manifests.read("{apiVersion: v1, kind: Pod, metadata: {name: db-0, namespace: shop, uid: " + controller
-                + ", ownerReferences: [" + owner(api, kind, controller) + "]}, spec: {}}", Pod.class);
+                + ", ownerReferences: [" + owner(api, kind, controller) + "]}, spec: {}, status: {}}", Pod.class);
     }
 
     private static String owner(String api, String kind, String name) {

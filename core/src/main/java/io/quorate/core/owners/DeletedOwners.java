@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /**
  * Reports owners whose Node object has been deleted. A machine that was only powered off registers again by itself. One
- * that was replaced under another name does not, so the user must edit {@code spec.nodes}.
+ * that was replaced under another name does not, so the user must edit {@code spec.nodes}, or add nodes to the pool.
  */
 public final class DeletedOwners {
 
@@ -37,6 +37,10 @@ public final class DeletedOwners {
     /** Returns the advice for the user, or empty if no owner is deleted. */
     public static Optional<String> remedy(Situation s) {
         var deleted = deletedOwners(s);
+        if (s.declared().pool().isPresent()) {
+            return Optional.of(s).filter(_ -> !deleted.isEmpty() && OwnerSelection.applies(s)).map(SelectionStatus::of)
+                    .filter(status -> !status.complete()).map(SelectionStatus::message);
+        }
         return deleted.isEmpty()
                 ? Optional.empty()
                 : Optional.of((Lists.any(deleted, s.declared()::votesOnly) ? "The spec lists " : "spec.nodes lists ")
@@ -56,14 +60,17 @@ public final class DeletedOwners {
         var deleted = deletedOwners(s);
         return deleted.isEmpty() || !Quorum.of(s.state(), s.declared().nodes(), n -> !deleted.contains(n)).no()
                 ? Optional.empty()
-                : remedy(s).map(r -> r + " Run `kubectl -n " + s.declared().namespace() + " patch rg "
-                        + s.declared().name() + " --type=merge -p '{\"spec\":{\"nodes\":"
-                        + placeholders(s.declared().hosts(), deleted)
-                        + (s.declared().quorum().voters().isEmpty()
-                                ? ""
-                                : ",\"quorum\":{\"voters\":" + placeholders(s.declared().quorum().voters(), deleted)
-                                        + "}")
-                        + "}}'` with a node name in place of each NODE.");
+                : remedy(s).map(r -> s.declared().pool().isPresent()
+                        ? r
+                        : r + " Run `kubectl -n " + s.declared().namespace() + " patch rg "
+                                + s.declared().name() + " --type=merge -p '{\"spec\":{\"nodes\":"
+                                + placeholders(s.declared().hosts(), deleted)
+                                + (s.declared().quorum().voters().isEmpty()
+                                        ? ""
+                                        : ",\"quorum\":{\"voters\":"
+                                                + placeholders(s.declared().quorum().voters(), deleted)
+                                                + "}")
+                                + "}}'` with a node name in place of each NODE.");
     }
 
     private static String placeholders(List<String> nodes, List<String> deleted) {

@@ -47,7 +47,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
     private static final Duration AGENT_FOLLOWS = Duration.ofSeconds(30);
 
     public static Situation of(GroupState given) {
-        var state = given.sensible();
+        var state = OwnerCandidates.withOwners(given.sensible());
         var recorded = state.recorded() instanceof Recorded.Present;
         var record = state.recorded() instanceof Recorded.Present present ? present.record() : GroupRecord.EMPTY;
         var ungated = new ArrayList<ObservedPod>();

@@ -73,7 +73,7 @@ public final class Startup {
         return earlier.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Refusal.of("Start", "Settling",
-                        "The group waits for a first heartbeat from owners earlier in spec.nodes: "
+                        "The group waits for a first heartbeat from owners earlier in its list: "
                                 + String.join(", ", earlier) + "."));
     }
 

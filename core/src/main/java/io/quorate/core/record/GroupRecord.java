@@ -28,6 +28,8 @@ public record GroupRecord(long epoch, List<String> owners, Optional<Claim> claim
 
     /** Decisions kept, see the record's format. */
     public static final int HISTORY = 32;
+    /** The changes of voters that a full history keeps. Voters need the recent ones to end a vote that does not expire. */
+    private static final int VOTER_CHANGES = 8;
 
     public static final GroupRecord EMPTY = new GroupRecord(0, List.of(), Optional.empty(), Instant.EPOCH,
             List.of(), Map.of(), List.of(), List.of(), List.of(), Optional.empty(), Map.of());
@@ -178,6 +180,10 @@ public record GroupRecord(long epoch, List<String> owners, Optional<Claim> claim
         var lines = new ArrayList<Decision>();
         lines.add(entry);
         lines.addAll(history);
+        var voterChanges = Lists.filter(lines, Decision::changesVoters);
+        if (lines.size() > HISTORY && voterChanges.size() > VOTER_CHANGES) {
+            lines.remove(voterChanges.getLast());
+        }
         return new GroupRecord(newClaim.epoch(), owners, Optional.of(newClaim), newClaim.time(), instances,
                 workloads, failures, avoided, lines, mandate, finished);
     }

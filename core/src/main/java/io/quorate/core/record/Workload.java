@@ -3,6 +3,7 @@ package io.quorate.core.record;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** What makes the group's pods. */
 public sealed interface Workload {
@@ -17,7 +18,14 @@ public sealed interface Workload {
     record None() implements Workload {}
 
     /** One controller, in the shape that a group needs; or a pod without one, of kind {@link #POD}. */
-    record Valid(String kind, String name) implements Workload {}
+    record Valid(String kind, String name) implements Workload {
+        private static final Set<String> READABLE = Set.of("StatefulSet", "Deployment", "ReplicaSet", JOB, POD);
+
+        /** Returns whether Quorate knows this controller only by its pods. A kind from another API includes its API group. */
+        public boolean isOpaque() {
+            return !READABLE.contains(kind);
+        }
+    }
 
     /** There is one, and it was told to make no pod. */
     record Idle(String why) implements Workload {}

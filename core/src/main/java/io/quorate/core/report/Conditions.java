@@ -399,7 +399,7 @@ final class Conditions {
     /** Owners that do not exist any more bring no quorum back. */
     private String resumes() {
         return DeletedOwners.remedyIfQuorumImpossible(s).isPresent()
-                ? "The group resumes once spec.nodes lists enough existing nodes."
+                ? "The group resumes once enough of its owners exist."
                 : "The group resumes automatically when quorum is restored.";
     }
 

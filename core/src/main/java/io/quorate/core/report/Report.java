@@ -95,14 +95,19 @@ public record Report(Optional<String> activeNode, long epoch, Quorum quorum, Lis
         var shown = new ArrayList<Shown>();
         s.declared().resources().forEach(r -> shown(s, r).ifPresent(shown::add));
         var failover = ReadyToFailOver.of(s);
-        var conditions = Conditions.of(s, doubts, shown, failover.condition());
+        var conditions = PoolConditions.addTo(Conditions.of(s, doubts, shown, failover.condition()), s);
         // The status is one of the places that keep the epoch from falling: no lost or unreadable record resets it.
         var epoch = Math.max(s.record().epoch(), s.floor());
         return new Report(s.record().held().map(Claim::node), epoch, s.quorum(), s.owners(),
                 avoided(s), shown, doubts,
-                RelocationAnswers.of(s), s.record().history(),
+                RelocationAnswers.of(s), history(s.record().history()),
                 s.declared().recovery().map(r -> Recovery.of(s.record().history(), r)), conditions, failover.nextNode(),
                 heldPods(s));
+    }
+
+    /** A change of voters is shown only while it is the latest entry, so that a changing pool does not hide the failovers. */
+    private static List<Decision> history(List<Decision> all) {
+        return Lists.filter(all, entry -> !entry.changesVoters() || entry.epoch() == all.getFirst().epoch());
     }
 
     private static List<HeldPod> heldPods(Situation s) {

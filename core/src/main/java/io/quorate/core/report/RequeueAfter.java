@@ -4,6 +4,7 @@ import io.quorate.core.owners.Capacity;
 import io.quorate.core.owners.FlappingBackoff;
 import io.quorate.core.owners.Relocations;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.owners.Vacancy;
 import io.quorate.core.proof.Fencing;
 import io.quorate.core.proof.Sequence;
 import io.quorate.core.record.Lists;
@@ -58,6 +59,7 @@ public final class RequeueAfter {
         again.objects();
         s.record().avoided().forEach(a -> again.at(a.until()));
         for (var node : s.list()) {
+            Vacancy.deadline(s, node).ifPresent(again::at);
             var backoff = FlappingBackoff.of(s.state(), node, "");
             if (backoff.isPresent()) {
                 backoff.get().until().ifPresent(again::at);

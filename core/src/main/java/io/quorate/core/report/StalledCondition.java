@@ -81,7 +81,7 @@ final class StalledCondition {
         }
         return expression(s).or(() -> pending(s)).or(() -> gone(s)).or(() -> fence(s, doubts)).or(() -> lost(s))
                 .or(() -> unnamed(s))
-                .or(() -> refused(s)).or(() -> unplaced(s))
+                .or(() -> refused(s)).or(() -> unplaced(s)).or(() -> cordoned(s))
                 .or(() -> avoided(s)).or(() -> StartLoop.stuck(s))
                 .or(() -> window(s))
                 .or(() -> constraints(s));
@@ -242,6 +242,27 @@ final class StalledCondition {
                         || !o.reason().equals(Succession.NOT_SCHEDULABLE))
                                 ? refuse(StartBlockers.NO_OWNER, StartBlockers.nobody(s))
                                 : Optional.empty();
+    }
+
+    /** A pod waits to start, and every online owner that could run it is cordoned. */
+    private static Optional<Refusal> cordoned(Situation s) {
+        if (s.declared().run() != Declaration.Run.ALWAYS || s.declared().deleting() || !s.quorum().yes()
+                || Lists.any(s.record().unsettled(), i -> !s.revocable(i))
+                || s.candidates().isEmpty() && s.record().unsettled().isEmpty()
+                || Lists.any(s.list(), n -> s.state().standing(n).undecided())) {
+            return Optional.empty();
+        }
+        var usable = Lists.filter(onlineHosts(s), o -> s.state().node(o.node()).room().barriers().isEmpty()).stream()
+                .map(Owner::node).toList();
+        return usable.isEmpty() || Lists.any(usable, n -> !s.state().node(n).cordoned())
+                ? Optional.empty()
+                : refuse(s.record().held().isPresent() ? ReleaseReason.Cordoned.name() : StartBlockers.NO_OWNER,
+                        "The group is down because these owners are cordoned, and no other can run it: "
+                                + String.join(", ", usable)
+                                + ". Run `kubectl uncordon " + usable.getFirst() + "`, or "
+                                + s.declared().pool().map(pool -> "add a node that matches " + pool.selector())
+                                        .orElse("add another node to spec.nodes")
+                                + ".");
     }
 
     /** What would run is not there, and does not come by itself. */

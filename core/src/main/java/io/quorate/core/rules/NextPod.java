@@ -1,6 +1,7 @@
 package io.quorate.core.rules;
 
 import io.quorate.core.owners.Situation;
+import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.Sentences;
 import io.quorate.core.record.Workload;
@@ -10,6 +11,8 @@ import io.quorate.core.state.ObservedPod;
 import io.quorate.core.step.Refusal;
 import io.quorate.core.step.Step;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -32,6 +35,9 @@ public final class NextPod {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
     /** How long another controller's finalizer may keep a stopped pod before the group is reported as stuck. */
     private static final Duration FINALIZER_GRACE = Duration.ofMinutes(5);
+
+    /** How long a controller whose object Quorate cannot read may take to create the next pod. */
+    private static final Duration CREATION_GRACE = Duration.ofMinutes(2);
 
     private NextPod() {}
 
@@ -102,8 +108,25 @@ public final class NextPod {
             case Workload.Valid next -> Lists.find(keptPods(s, resource),
                     p -> !p.deletedAt().orElseThrow().plus(FINALIZER_GRACE).isAfter(s.state().now()))
                     .filter(_ -> StartBlockers.candidates(s, resource).isEmpty())
-                    .map(_ -> Refusal.of("Start", "PodKept", awaited(s, "Start", resource, next).message()));
+                    .map(_ -> Refusal.of("Start", "PodKept", awaited(s, "Start", resource, next).message()))
+                    .or(() -> neverCreated(s, resource, next));
             case Workload.None _,Workload.Idle _,Workload.Done _,Workload.Invalid _ -> Optional.empty();
         };
+    }
+
+    private static Optional<Refusal> neverCreated(Situation s, Resource resource, Workload.Valid workload) {
+        if (!workload.isOpaque() || Lists.any(s.state().pods(), p -> p.resource().equals(resource.name()))) {
+            return Optional.empty();
+        }
+        var since = s.record().instances().stream().filter(i -> i.resource().equals(resource.name()))
+                .flatMap(i -> i.evidence().stream())
+                .map(Evidence::time).max(Comparator.naturalOrder()).orElse(s.record().since());
+        return since.plus(CREATION_GRACE).isAfter(s.state().now())
+                ? Optional.empty()
+                : Optional.of(Refusal.of("Start", "NoNextPod",
+                        describe(workload) + " has not created a pod with the group's label since "
+                                + since.truncatedTo(ChronoUnit.SECONDS) + ". Check it with `kubectl -n "
+                                + s.declared().namespace() + " describe "
+                                + describe(workload) + "`. If it is stopped on purpose, set spec.run to Stopped."));
     }
 }

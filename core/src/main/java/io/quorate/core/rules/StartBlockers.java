@@ -225,7 +225,7 @@ public final class StartBlockers {
                 case Workload.Failed(String why, boolean _) -> Refusal.of(what(resource), "NothingToRun", why);
                 case Workload.None _,Workload.Invalid _ -> Refusal.of(what(resource), "NoWorkload",
                         "No pod of the group is waiting at the scheduling gate. Label the pod template"
-                                + " of one StatefulSet, Deployment or Job with `quorate.io/group: "
+                                + " of one workload with `quorate.io/group: "
                                 + s.declared().name()
                                 + (resource.name().equals(Resource.MAIN.name())
                                         ? ""

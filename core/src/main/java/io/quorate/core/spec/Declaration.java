@@ -16,11 +16,12 @@ import java.util.TreeSet;
  * @param resources what the group consists of, in an order in which each comes after those that it needs
  * @param recovery how long a failover may take, by which it is measured
  * @param deleting whether the group is being deleted
+ * @param pool present if the owners are selected by label. {@code nodes} is then the list in force, and empty before the first one
  */
 public record Declaration(String namespace, String name, String uid, List<String> nodes, Run run, int priority,
         QuorumPolicy quorum, StartupPolicy startup, FailoverPolicy failover, FailbackPolicy failback,
         FencingPolicy fencing, List<Resource> resources, List<Constraint> constraints, Optional<Duration> recovery,
-        boolean deleting) {
+        boolean deleting, Optional<OwnerPool> pool) {
 
     /** Whether Quorate acts for the group. */
     public enum Run {
@@ -35,6 +36,12 @@ public record Declaration(String namespace, String name, String uid, List<String
         nodes = List.copyOf(nodes);
         resources = List.copyOf(resources);
         constraints = List.copyOf(constraints);
+    }
+
+    public Declaration withNodes(List<String> next) {
+        return new Declaration(namespace, name, uid, next, run, priority, quorum, startup, failover, failback, fencing,
+                resources,
+                constraints, recovery, deleting, pool);
     }
 
     public String key() { return namespace + "/" + name; }

@@ -2,6 +2,7 @@ package io.quorate.core.state;
 
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.voting.VotingConfig;
+import java.util.OptionalLong;
 
 /** The reconciler's interface to the agents on a group's nodes. */
 public interface Agents {
@@ -13,7 +14,25 @@ public interface Agents {
 
         @Override
         public void seal(String groupUid, VotingConfig config) {}
+
+        @Override
+        public Presence presence(String node) { return Presence.UNKNOWN; }
+
+        @Override
+        public OptionalLong latestEpoch(String groupUid) { return OptionalLong.of(0); }
     };
+
+    /** Whether a node has an agent that can serve groups. */
+    enum Presence {
+        CONNECTED,
+        /** The agent may still be looking for a new leader, or the installation has no agents. */
+        UNKNOWN, MISSING
+    }
+
+    Presence presence(String node);
+
+    /** Returns the highest epoch of the group that any agent reports, or empty until all agents have had time to connect. */
+    OptionalLong latestEpoch(String groupUid);
 
     /** Returns the current summary of the reports of the group's agents. */
     AgentObservations observations(String groupUid, GroupRecord record);

@@ -43,6 +43,10 @@ public record GroupState(Instant now, Duration downAfter, Declaration declared, 
                 : this;
     }
 
+    public GroupState with(Declaration next) {
+        return new GroupState(now, downAfter, next, shownEpoch, recorded, nodes, pods, workloads, surroundings);
+    }
+
     public GroupState with(Surroundings known) {
         return new GroupState(now, downAfter, declared, shownEpoch, recorded, nodes, pods, workloads, known);
     }

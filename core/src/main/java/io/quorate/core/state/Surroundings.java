@@ -27,11 +27,11 @@ import java.util.Set;
 public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Readiness> sufficient,
         Optional<CalendarWindow> window, Map<String, Other> others, List<Rival> rivals, List<Relocation> relocations,
         AgentObservations testimony, Map<String, String> shared, Optional<String> wrong, Optional<String> refusing,
-        Set<String> vitalToControlPlane, NextPods nextPods) {
+        Set<String> vitalToControlPlane, NextPods nextPods, PoolNodes pool) {
 
     public static final Surroundings NONE = new Surroundings(Map.of(), Map.of(), Optional.empty(), Map.of(), List.of(),
             List.of(), AgentObservations.NONE, Map.of(), Optional.empty(), Optional.empty(), Set.of(),
-            NextPods.UNKNOWN);
+            NextPods.UNKNOWN, PoolNodes.NONE);
 
     /**
      * A verdict of somebody else, with its reason.
@@ -111,6 +111,12 @@ public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Read
     /** With the answers to what the quorum by expression asks; a question that could not be answered is left out of the table. */
     public Surroundings answering(Map<Set<String>, Readiness> verdicts, Optional<String> problem) {
         return new Surroundings(objects, verdicts, window, others, rivals, relocations, testimony, shared,
-                problem.or(() -> wrong), refusing, vitalToControlPlane, nextPods);
+                problem.or(() -> wrong), refusing, vitalToControlPlane, nextPods, pool);
+    }
+
+    public Surroundings withPool(PoolNodes next) {
+        return new Surroundings(objects, sufficient, window, others, rivals, relocations, testimony, shared, wrong,
+                refusing,
+                vitalToControlPlane, nextPods, next);
     }
 }

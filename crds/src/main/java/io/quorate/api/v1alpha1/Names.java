@@ -27,6 +27,9 @@ public final class Names {
     public static final String NODE_FENCE = "quorate.io/node-fence";
     /** Annotation of medik8s: the node that a remediation object is for; absent: its name is the node's. */
     public static final String REMEDIATED_NODE = "remediation.medik8s.io/node-name";
+    /** The type of the condition that groups with {@code spec.owners} have. */
+    public static final String OWNERS_SELECTED = "OwnersSelected";
+
     /** Taints of a node of which nothing is heard. */
     public static final List<String> LOST_NODE_TAINTS = List.of("node.kubernetes.io/unreachable",
             "node.kubernetes.io/not-ready");

@@ -12,11 +12,11 @@ import java.util.List;
 public record ResourceGroupStatus(
         @JsonPropertyDescription("The generation of the spec on which this status is based.") Long observedGeneration,
         @JsonPropertyDescription("The node on which the group holds its claim. Unset if it holds none.") String activeNode,
-        @JsonPropertyDescription("The first node in spec.nodes.") String homeNode,
+        @JsonPropertyDescription("The first node in spec.nodes. Unset with spec.owners.") String homeNode,
         @JsonPropertyDescription("The node that would take over if the active node failed now. During a failover, the node on which the group is about to start. Unset if there is none.") String nextNode,
         @JsonPropertyDescription("A number that increases with each decision about where the group is active.") Long epoch,
         @JsonPropertyDescription("The current votes, and the number required for quorum.") QuorumStatus quorum,
-        @JsonPropertyDescription("For each owner, in the order of spec.nodes: whether it counts toward quorum, and whether it could take over.") List<OwnerStatus> owners,
+        @JsonPropertyDescription("For each owner, in order of preference: whether it counts toward quorum, and whether it could take over.") List<OwnerStatus> owners,
         @JsonPropertyDescription("The state of each resource of the group.") List<ResourceStatus> resources,
         @JsonPropertyDescription("Pods that might still be running where they must not, and the evidence that would prove them stopped.") List<InDoubt> inDoubt,
         @JsonPropertyDescription("Up to 16 pods with the group's label that stay at the scheduling gate until you change something. Unset if there are none.") List<HeldPod> heldPods,

@@ -1,10 +1,14 @@
 package io.quorate.api.v1alpha1;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What is said of fields of every kind, in the words of a CRD's schema. */
 final class Field {
@@ -123,5 +127,35 @@ final class Field {
         validation.setRule(rule);
         validation.setMessage(message);
         return validation;
+    }
+
+    static void nodeSelector(Map<String, JSONSchemaProps> fields, String name) {
+        fields.get("matchLabels").setDescription("Labels that the node must have, with these values.");
+        fields.get("matchLabels").setMaxProperties(64L);
+        length(fields.get("matchLabels").getAdditionalProperties().getSchema(), 0, 63);
+        var expressions = fields.get("matchExpressions");
+        expressions.setXKubernetesListType("atomic");
+        expressions.setMaxItems(16L);
+        requirement(expressions.getItems().getSchema(), name);
+        expressions.setDescription("Label requirements. The node must meet all of them.");
+        var requirement = expressions.getItems().getSchema().getProperties();
+        requirement.get("key").setDescription("The key of the label.");
+        requirement.get("operator").setDescription("In, NotIn, Exists or DoesNotExist.");
+        requirement.get("values").setDescription("The label values. Required with In and NotIn.");
+    }
+
+    private static void requirement(JSONSchemaProps requirement, String name) {
+        requirement.setRequired(List.of("key", "operator"));
+        requirement.setXKubernetesValidations(List.of(rule(
+                "(self.operator in ['In', 'NotIn']) == (has(self.values) && self.values.size() > 0)",
+                name + ".matchExpressions[].values: is required with In and NotIn, and not allowed with any other operator")));
+        var fields = requirement.getProperties();
+        length(fields.get("key"), 1, 317);
+        length(fields.get("operator"), 1, 16);
+        fields.get("operator").setEnum(Stream.of("DoesNotExist", "Exists", "In", "NotIn")
+                .<JsonNode>map(JsonNodeFactory.instance::textNode).collect(Collectors.toList()));
+        fields.get("values").setXKubernetesListType("atomic");
+        fields.get("values").setMaxItems(64L);
+        length(fields.get("values").getItems().getSchema(), 0, 63);
     }
 }

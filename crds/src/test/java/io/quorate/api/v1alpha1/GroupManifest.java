@@ -2,6 +2,7 @@ package io.quorate.api.v1alpha1;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,12 +17,13 @@ final class GroupManifest {
 
     static void refine(JSONSchemaProps root, JSONSchemaProps spec) {
         root.setDescription(
-                "A ResourceGroup runs at most one instance of a workload on one of the listed nodes, and moves it to another one when that node is lost.");
-        spec.setDescription("The desired behavior of the group. Only nodes is required.");
+                "A ResourceGroup runs at most one instance of a workload on one of its nodes, and moves it to another one when that node is lost.");
+        spec.setDescription("The desired behavior of the group. Only one of nodes and owners is required.");
         nodes(spec.getProperties().get("nodes"));
         spec.getProperties().get("run").setDefault(JsonNodeFactory.instance.textNode("Always"));
         quorum(spec.getProperties().get("quorum"));
         policies(spec);
+        owners(spec);
         Field.duration(spec.getProperties().get("failover").getProperties().get("gracePeriod"), "12s", "1h",
                 "spec.failover.gracePeriod", ", because a kubelet renews its Lease every 10s");
         Field.duration(spec.getProperties().get("failover").getProperties().get("notReadyFor"), "10s", "24h",
@@ -128,13 +130,13 @@ final class GroupManifest {
 
     private static void policies(JSONSchemaProps spec) {
         spec.setXKubernetesValidations(List.of(Field.rule(
-                "!has(self.quorum) || !has(self.quorum.minimumOnline) || self.quorum.minimumOnline <= size(self.nodes)",
+                "!has(self.nodes) || !has(self.quorum) || !has(self.quorum.minimumOnline) || self.quorum.minimumOnline <= size(self.nodes)",
                 "spec.quorum.minimumOnline: must not exceed the number of spec.nodes"),
                 Field.rule(
-                        "!has(self.quorum) || !has(self.quorum.voters) || self.quorum.voters.all(v, !(v in self.nodes))",
+                        "!has(self.nodes) || !has(self.quorum) || !has(self.quorum.voters) || self.quorum.voters.all(v, !(v in self.nodes))",
                         "spec.quorum.voters: must not contain a node of spec.nodes; remove it from one of the lists"),
                 Field.rule(
-                        "!has(self.quorum) || !has(self.quorum.voters) || size(self.nodes) + size(self.quorum.voters) <= 32",
+                        "!has(self.nodes) || !has(self.quorum) || !has(self.quorum.voters) || size(self.nodes) + size(self.quorum.voters) <= 32",
                         "spec.quorum.voters: together with spec.nodes, at most 32 nodes are allowed; remove some")));
         var startup = spec.getProperties().get("startup");
         Field.defaults(startup, "policy", "FirstAvailable", "settlingTime", "2m");
@@ -170,7 +172,7 @@ final class GroupManifest {
                 "The observed state of the group. The operator derives it from the group's record, which is the source of truth.");
         status.getProperties().get("conditions")
                 .setDescription(
-                        "Ready: the summary. Quorate: enough owners are online. Active: the instance is ready. Exclusive: no other instance can be running. Suspended: the group is stopped for lack of quorum. Stalled: the group needs manual intervention. ReadyToFailOver: the group would survive the loss of any one owner.");
+                        "Ready: the summary. Quorate: enough owners are online. Active: the instance is ready. Exclusive: no other instance can be running. Suspended: the group is stopped for lack of quorum. Stalled: the group needs manual intervention. ReadyToFailOver: the group would survive the loss of any one owner. OwnersSelected, with spec.owners: no owner is missing or waits to be replaced.");
         Field.keyed(status.getProperties().get("owners"), "node");
         Field.keyed(status.getProperties().get("resources"), "name");
         Field.conditions(status);
@@ -191,5 +193,41 @@ final class GroupManifest {
         var item = nodes.getItems().getSchema();
         Field.nodeName(item);
         item.setDescription("The name of a node, as kubectl get nodes shows it.");
+    }
+
+    private static void owners(JSONSchemaProps spec) {
+        var fields = spec.getProperties().get("owners").getProperties();
+        Field.nodeSelector(fields.get("selector").getProperties(), "spec.owners.selector");
+        // The API server drops unknown fields, so a misspelled selector would otherwise match every node.
+        fields.get("selector").setXKubernetesValidations(List.of(Field.rule(
+                "has(self.matchLabels) && size(self.matchLabels) > 0 || has(self.matchExpressions) && size(self.matchExpressions) > 0",
+                "spec.owners.selector: needs matchLabels or matchExpressions; to select all nodes, use matchLabels: {kubernetes.io/os: linux}")));
+        Field.number(fields.get("count"), 3, 3, 9);
+        Field.form(fields.get("spreadBy"), 317, "^([a-z0-9][-.a-z0-9]*/)?[A-Za-z0-9][-._A-Za-z0-9]*$",
+                "must be the key of a node label, such as topology.kubernetes.io/zone");
+        fields.get("spreadBy").setDefault(JsonNodeFactory.instance.textNode("topology.kubernetes.io/zone"));
+        standard(fields.get("replaceAfter"), "5m", "1m", "24h", "spec.owners.replaceAfter");
+
+        var rules = new ArrayList<>(spec.getXKubernetesValidations());
+        rules.add(Field.rule("has(self.nodes) != has(self.owners)",
+                "spec.nodes: set either this list of node names or spec.owners, but not both"));
+        rules.add(Field.rule("!has(self.owners) || self.?quorum.?minimumOnline.orValue(0) <= self.owners.count",
+                "spec.quorum.minimumOnline: must not exceed spec.owners.count"));
+        rules.add(needsNodes("has(self.quorum) && has(self.quorum.voters) && size(self.quorum.voters) > 0",
+                "spec.quorum.voters: this field"));
+        rules.add(needsNodes("self.?quorum.?rule.orValue('') == 'SufficientResources'",
+                "spec.quorum.rule: SufficientResources"));
+        rules.add(needsNodes("self.?startup.?policy.orValue('') == 'HomeNode'", "spec.startup.policy: HomeNode"));
+        rules.add(needsNodes("self.?failover.?policy.orValue('') == 'Never'", "spec.failover.policy: Never"));
+        rules.add(needsNodes("self.?failback.?policy.orValue('') == 'Automatic'", "spec.failback.policy: Automatic"));
+        rules.add(needsNodes(
+                "has(self.constraints) && has(self.constraints.sameNode) && self.constraints.sameNode.exists(c, c.strength == 'Required')",
+                "spec.constraints.sameNode: the strength Required"));
+        spec.setXKubernetesValidations(rules);
+    }
+
+    private static ValidationRule needsNodes(String isSet, String setting) {
+        return Field.rule("!has(self.owners) || !(" + isSet + ")",
+                setting + " needs owners that do not change; remove it, or use spec.nodes instead of spec.owners");
     }
 }

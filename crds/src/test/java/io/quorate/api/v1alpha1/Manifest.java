@@ -1,6 +1,5 @@
 package io.quorate.api.v1alpha1;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.crdv2.generator.CRDGenerator;
 import io.fabric8.crdv2.generator.CRDPostProcessor;
@@ -20,8 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The CRD manifests made from the Java types, with the rules that annotations have no words for. */
 final class Manifest {
@@ -40,7 +37,7 @@ final class Manifest {
     /** In the order in which people read them. */
     private static final List<String> COLUMNS = List.of("Group", "To", "Away From", "Until", "Moved", "State", "Order",
             "Type", "Nodes", "Active", "Ready", "Quorum", "Epoch", "Node", "Succeeded", "Reason", "Age", "Home", "Run",
-            "Margin", "Attempts", "Timeout", "Message");
+            "Margin", "Next", "Attempts", "Timeout", "Message");
 
     private Manifest() {}
 
@@ -182,7 +179,7 @@ final class Manifest {
         Field.conditions(status);
         Field.unseen(status, "Ready");
         var fields = spec.getProperties();
-        selector(fields.get("nodeSelector").getProperties());
+        Field.nodeSelector(fields.get("nodeSelector").getProperties(), "spec.nodeSelector");
         Field.number(fields.get("order"), 100, 0, 1000);
         Field.number(fields.get("attempts"), 1, 1, 10);
         fields.get("outOfService").setDefault(JsonNodeFactory.instance.textNode(OutOfServicePolicy.Never.name()));
@@ -200,35 +197,5 @@ final class Manifest {
                         "spec.job: is required with type Job, and not allowed with any other type"),
                 Field.rule("(self.type == 'RemediationTemplate') == has(self.remediationTemplate)",
                         "spec.remediationTemplate: is required with type RemediationTemplate, and not allowed with any other type")));
-    }
-
-    private static void selector(Map<String, JSONSchemaProps> fields) {
-        fields.get("matchLabels").setDescription("Labels that the node must have, with these values.");
-        fields.get("matchLabels").setMaxProperties(64L);
-        Field.length(fields.get("matchLabels").getAdditionalProperties().getSchema(), 0, 63);
-        var expressions = fields.get("matchExpressions");
-        expressions.setXKubernetesListType("atomic");
-        expressions.setMaxItems(16L);
-        requirement(expressions.getItems().getSchema());
-        expressions.setDescription("Label requirements. The node must meet all of them.");
-        var requirement = expressions.getItems().getSchema().getProperties();
-        requirement.get("key").setDescription("The key of the label.");
-        requirement.get("operator").setDescription("In, NotIn, Exists or DoesNotExist.");
-        requirement.get("values").setDescription("The label values. Required with In and NotIn.");
-    }
-
-    private static void requirement(JSONSchemaProps requirement) {
-        requirement.setRequired(List.of("key", "operator"));
-        requirement.setXKubernetesValidations(List.of(Field.rule(
-                "(self.operator in ['In', 'NotIn']) == (has(self.values) && self.values.size() > 0)",
-                "spec.nodeSelector.matchExpressions[].values: is required with In and NotIn, and not allowed with any other operator")));
-        var fields = requirement.getProperties();
-        Field.length(fields.get("key"), 1, 317);
-        Field.length(fields.get("operator"), 1, 16);
-        fields.get("operator").setEnum(Stream.of("DoesNotExist", "Exists", "In", "NotIn")
-                .<JsonNode>map(JsonNodeFactory.instance::textNode).collect(Collectors.toList()));
-        fields.get("values").setXKubernetesListType("atomic");
-        fields.get("values").setMaxItems(64L);
-        Field.length(fields.get("values").getItems().getSchema(), 0, 63);
     }
 }

@@ -27,4 +27,11 @@ public final class Installation {
                 .withName("quorate-gate").get())
                 .map(w -> URI.create(w.getWebhooks().getFirst().getClientConfig().getUrl()).getPort());
     }
+
+    /** Returns the port on which the API server calls the webhook that guards drains. */
+    public static int drainWebhookPort(ControlPlane plane) {
+        return URI.create(plane.client().admissionRegistration().v1().validatingWebhookConfigurations()
+                .withName("quorate-drain").get()
+                .getWebhooks().getFirst().getClientConfig().getUrl()).getPort();
+    }
 }

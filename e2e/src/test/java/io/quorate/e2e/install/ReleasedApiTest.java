@@ -96,6 +96,9 @@ class ReleasedApiTest {
                     Stream.of("volumes", "volumeMounts").flatMap(field -> o.findValues(field).stream())
                             .forEach(list -> ((ArrayNode) list)
                                     .removeIf(v -> v.path("name").asText().equals("kubelet")));
+                    // The gate is also added to bound pods from a backup, which the releases rejected.
+                    o.findValues("matchConditions").forEach(conditions -> ((ArrayNode) conditions)
+                            .removeIf(c -> c.path("name").asText().equals("not-bound")));
                     o.findValues("env").forEach(env -> ((ArrayNode) env)
                             .removeIf(v -> v.path("name").asText().equals("JAVA_TOOL_OPTIONS")));
                     found.put(o.get("kind").asText() + " " + o.at("/metadata/namespace").asText() + "/"

@@ -39,6 +39,8 @@ class RightsTest {
             "the API server, where it runs with OwnerReferencesPermissionEnforcement (OpenShift does)",
             new Right("", "update", "quorate.io/nodefences/finalizers"),
             "the API server, where it runs with OwnerReferencesPermissionEnforcement (OpenShift does)",
+            new Right(Cluster.INSTALLED, "delete", "configmaps"),
+            "the API server, where it runs with OwnerReferencesPermissionEnforcement (OpenShift does)",
             new Right(Cluster.INSTALLED, "update", "coordination.k8s.io/leases"),
             "the SDK, by a SelfSubjectRulesReview before it takes part in an election; it only patches");
 

@@ -94,7 +94,7 @@ class ExamplesTest {
         scene.operator();
 
         scene.until("all groups are ready", ExamplesTest::ready);
-        assertThat(scene.pods()).isNotEmpty().allMatch(Scene::ready);
+        scene.until("all pods are ready", s -> !s.pods().isEmpty() && s.pods().stream().allMatch(Scene::ready));
     }
 
     @Test
@@ -188,6 +188,7 @@ class ExamplesTest {
         var text = Files.readString(EXAMPLES.resolve(file));
         // The quick start names the workers of a kind cluster.
         text = text.replace("[kind-worker, kind-worker2, kind-worker3]", "[worker-1, worker-2, worker-3]");
+        text = text.replace("{pool: db}", "{pool: " + scene.namespace() + "}");
         for (int i = 1; i <= 3; i++) {
             text = text.replaceAll("(?<!-)worker-" + i, scene.node(i).name());
         }

@@ -32,8 +32,9 @@ class PrintedTest {
                 "REASON", "AGE");
         assertThat(row(scene, "get", "rg")).startsWith("db", scene.node(1).name(), "True", "3/3", "1", "Active");
         assertThat(columns(scene, "get", "rg", "-o", "wide")).containsExactly("NAME", "ACTIVE", "READY", "QUORUM",
-                "EPOCH", "REASON", "AGE", "HOME", "RUN", "MARGIN", "MESSAGE");
+                "EPOCH", "REASON", "AGE", "HOME", "RUN", "MARGIN", "NEXT", "MESSAGE");
         assertThat(row(scene, "get", "rg", "-o", "wide")).endsWith(scene.node(1).name(), "Always", "1",
+                scene.node(2).name(),
                 "The group is active on " + scene.node(1).name() + " under epoch 1.");
         assertThat(scene.kubectl("get", "quorate")).contains("resourcegroup.quorate.io/db");
     }

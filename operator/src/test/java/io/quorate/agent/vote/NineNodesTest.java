@@ -45,6 +45,8 @@ class NineNodesTest {
     /** A leader for which no group is deleted. */
     private record FakeLeader(AgentRegistry registry) implements AgentSyncHandler.Leader {
         @Override
+        public void onAgentAvailable(String node) {}
+        @Override
         public void onFreeze(Declaration group, String node) {}
 
         @Override

@@ -1,0 +1,92 @@
+package io.quorate.observe;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.quorate.api.v1alpha1.OwnersSpec;
+import io.quorate.core.owners.OwnerCandidates;
+import io.quorate.core.owners.OwnerSelection;
+import io.quorate.core.state.Agents;
+import io.quorate.core.state.GroupState;
+import io.quorate.core.state.PoolNodes.PoolNode;
+import io.quorate.observe.heartbeat.Heartbeats;
+import io.quorate.observe.node.Nodes;
+import io.quorate.observe.policy.LabelSelectors;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the pool of a group that selects its owners by label. The node cache is searched only while the group needs a new owner. */
+final class PoolReading {
+    private static final String ZONE = "topology.kubernetes.io/zone";
+
+    private final OwnersSpec spec;
+    private final Agents agents;
+    private final Heartbeats heartbeats;
+
+    /**
+     * @param shortlist the few nodes that are worth reading in full
+     * @param matching how many nodes match the selector
+     */
+    record Search(List<String> shortlist, int matching) {}
+
+    /** @param turn how many better candidates of the same kind have the same value of {@code spreadBy} */
+    private record Entry(String name, int flaws, String domain, long tieBreaker, int turn) {}
+
+    PoolReading(OwnersSpec spec, Agents agents, Heartbeats heartbeats) {
+        this.spec = spec;
+        this.agents = agents;
+        this.heartbeats = heartbeats;
+    }
+
+    Map<String, PoolNode> describe(Map<String, Node> nodes) {
+        return nodes.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey,
+                e -> new PoolNode(matches(e.getValue()), domain(e.getValue()), Nodes.isLeaving(e.getValue()),
+                        agents.presence(e.getKey()))));
+    }
+
+    /**
+     * Returns the most promising candidates, taking the domains in turn. The planner makes the choice among them.
+     *
+     * @param suits whether the group's pods could be scheduled on a node
+     */
+    Search search(Stream<Node> all, GroupState state, OwnerSelection.Need need, Predicate<Node> suits) {
+        var matching = all.filter(this::matches).toList();
+        var turns = new HashMap<List<Object>, Integer>();
+        var shortlist = matching.stream()
+                .filter(node -> !state.nodes().containsKey(name(node)) && isUp(node, state.downAfter()))
+                .filter(node -> need == OwnerSelection.Need.ANY || suits.test(node))
+                .map(node -> new Entry(name(node), flaws(node, suits), domain(node),
+                        OwnerCandidates.tieBreaker(state.declared().uid(), name(node)), 0))
+                .sorted(Comparator.comparingLong(Entry::tieBreaker))
+                .map(e -> new Entry(e.name(), e.flaws(), e.domain(), e.tieBreaker(),
+                        turns.merge(List.of(e.flaws(), e.domain()), 1, Integer::sum)))
+                .sorted(Comparator.comparingInt(Entry::flaws).thenComparingInt(Entry::turn))
+                .limit(2L * state.declared().pool().orElseThrow().count()).map(Entry::name).toList();
+        return new Search(shortlist, matching.size());
+    }
+
+    private boolean isUp(Node node, Duration downAfter) {
+        return Nodes.ready(node) && !Nodes.isDraining(node) && heartbeats.of(name(node)).heardWithin(downAfter);
+    }
+
+    private int flaws(Node node, Predicate<Node> suits) {
+        return (agents.presence(name(node)) == Agents.Presence.CONNECTED ? 0 : 2) + (suits.test(node) ? 0 : 1);
+    }
+
+    private boolean matches(Node node) {
+        return LabelSelectors.matches(spec.selector(), node.getMetadata().getLabels());
+    }
+
+    private String domain(Node node) {
+        return Optional.ofNullable(node.getMetadata().getLabels())
+                .map(labels -> labels.get(Objects.requireNonNullElse(spec.spreadBy(), ZONE))).orElse("");
+    }
+
+    private static String name(Node node) { return node.getMetadata().getName(); }
+}

@@ -1,0 +1,84 @@
+package io.quorate.core.owners;
+
+import io.quorate.core.record.Lists;
+import io.quorate.core.record.NodeRecord;
+import io.quorate.core.record.ReleaseReason;
+import io.quorate.core.state.Agents;
+import io.quorate.core.state.NodeHealth;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** An owner that a group with {@code spec.owners} should replace, and why. */
+public record Vacancy(String node, Cause cause) {
+    /** The reasons for which an owner cannot take over, and another node might. */
+    private static final Set<String> OBSTACLES = Set.of(Succession.NOT_SCHEDULABLE, Capacity.NO_ROOM,
+            ReleaseReason.GroupIsThere.name());
+
+    /** The causes, the most urgent first. */
+    public enum Cause {
+        DELETED("no longer exists"), DOWN("is down"), LEAVING("is about to be removed"), CORDONED(
+                "is cordoned"), NO_AGENT("has no working agent"), UNMATCHED("does not match the selector"),
+        /** The owner still votes, so only a node that can run the group replaces it. */
+        CANNOT_RUN("cannot run the group");
+
+        private final String predicate;
+
+        Cause(String predicate) { this.predicate = predicate; }
+    }
+
+    /** Returns the vacancies, the most urgent first. An owner that is in use is none: replacing a node never proves a stop. */
+    static List<Vacancy> of(Situation s) {
+        return s.owners().stream().filter(owner -> !isInUse(s, owner.node()))
+                .flatMap(owner -> cause(s, owner).map(cause -> new Vacancy(owner.node(), cause)).stream())
+                .sorted(Comparator.comparing(Vacancy::cause)).toList();
+    }
+
+    static boolean isInUse(Situation s, String node) {
+        return s.record().held().filter(claim -> claim.node().equals(node)).isPresent()
+                || Lists.any(s.record().unsettled(), instance -> instance.node().equals(node));
+    }
+
+    private static Optional<Cause> cause(Situation s, Owner owner) {
+        var node = s.state().node(owner.node());
+        if (!node.exists()) {
+            return Optional.of(Cause.DELETED);
+        }
+        if (deadline(s, owner.node()).filter(at -> !at.isAfter(s.state().now())).isPresent()) {
+            return Optional.of(Cause.DOWN);
+        }
+        var facts = s.state().surroundings().pool().nodes().get(owner.node());
+        if (facts.leaving()) {
+            return Optional.of(Cause.LEAVING);
+        }
+        if (node.cordoned()) {
+            return Optional.of(Cause.CORDONED);
+        }
+        if (!facts.matches()) {
+            return Optional.of(Cause.UNMATCHED);
+        }
+        if (owner.counted() && facts.agent() == Agents.Presence.MISSING
+                && s.state().surroundings().testimony().podHasAgentVolume()) {
+            return Optional.of(Cause.NO_AGENT);
+        }
+        return Optional.of(Cause.CANNOT_RUN).filter(_ -> isUseless(s, owner));
+    }
+
+    /** Labels and volumes rarely change. Taints and free capacity do, so they count only while no owner can take over. */
+    private static boolean isUseless(Situation s, Owner owner) {
+        return OBSTACLES.contains(owner.reason())
+                && (!s.state().node(owner.node()).room().barriers().isEmpty() || s.successor().isEmpty());
+    }
+
+    /** Returns when an owner that is down becomes a vacancy. */
+    public static Optional<Instant> deadline(Situation s, String node) {
+        var standing = s.state().standing(node);
+        return s.declared().pool().filter(_ -> standing == NodeHealth.SILENT || standing == NodeHealth.NOT_READY)
+                .flatMap(pool -> s.state().node(node).record().filter(r -> r.recovery() == NodeRecord.Recovery.DOWN)
+                        .map(r -> r.since().plus(pool.replaceAfter())));
+    }
+
+    String describe() { return node + " " + cause.predicate; }
+}

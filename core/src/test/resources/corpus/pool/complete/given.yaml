@@ -1,0 +1,10 @@
+story: "No owner has to be replaced, so other nodes of the pool change nothing."
+group: {nodes: [n1, n2, n3], pool: "3 owners"}
+nodes:
+  n4: online, record up
+record:
+  epoch: 3
+  claim: held n1
+  instances: [db-0 on n1]
+pods:
+  db-0: on n1, held, epoch 3, ready

@@ -1,0 +1,12 @@
+story: "A deleted standby is replaced before a cordoned one."
+group: {nodes: [n1, n2, n3], pool: "3 owners"}
+nodes:
+  n2: online, cordoned
+  n3: missing
+  n4: online, record up
+record:
+  epoch: 3
+  claim: held n1
+  instances: [db-0 on n1]
+pods:
+  db-0: on n1, held, epoch 3, ready

@@ -1,0 +1,11 @@
+story: "Nothing is replaced while an instance is being stopped."
+group: {nodes: [n1, n2, n3], pool: "3 owners"}
+nodes:
+  n2: online, cordoned
+  n4: online, record up
+record:
+  epoch: 3
+  claim: released n1 because Relocation
+  instances: [db-0 on n1]
+pods:
+  db-0: on n1, held, epoch 3, deleted, running

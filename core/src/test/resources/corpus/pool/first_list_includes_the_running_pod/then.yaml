@@ -1,0 +1,35 @@
+steps:
+  - write node record n4: n4 is up
+    is: up in boot-1
+    groups:
+      - shop/orders-db
+  - write node record n2: n2 is up
+    is: up in boot-1
+    groups:
+      - shop/orders-db
+      - shop/others
+  - write node record n1: n1 is up
+    is: up in boot-1
+    groups:
+      - shop/orders-db
+      - shop/others
+verdict: YES — The group has 3 of 3 owners online and needs 2.
+active: "nowhere, epoch 0"
+resources: []
+conditions:
+  Ready: "FALSE NotGated — Nothing is started alongside db-0 on n4, which never passed the scheduling gate."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE NotGated — Nothing is started alongside db-0 on n4, which never passed the scheduling gate."
+  Exclusive: "FALSE NotGated — db-0 on n4 never passed the scheduling gate and may be running. The group adopts such a pod in place once it is the only instance and runs on an online owner. Otherwise, delete the pod."
+  Suspended: FALSE Quorate
+  Stalled: FALSE NoPersonNeeded
+  ReadyToFailOver: FALSE NotActive — The group starts next on n2.
+  OwnersSelected: FALSE ReplacementPending — Owner n4 is cordoned. The owners are being changed.
+votes:
+  n4: "counted, IMPOSSIBLE Cordoned — Node n4 is cordoned: it counts toward quorum, but the group does not start there."
+  n2: "counted, READY Eligible"
+  n1: "counted, READY Eligible"
+not done:
+  - "Start: NotGated — Nothing is started alongside db-0 on n4, which never passed the scheduling gate."
+  - "Start on n4: Cordoned — Node n4 is cordoned: it counts toward quorum, but the group does not start there."
+look again: 15s

@@ -1,0 +1,34 @@
+steps:
+  - write node record n2: n2 is up
+    is: up in boot-1
+    groups:
+      - shop/orders-db
+      - shop/others
+  - write node record n5: n5 is up
+    is: up in boot-1
+    groups:
+      - shop/orders-db
+      - shop/others
+  - write node record n4: n4 is up
+    is: up in boot-1
+    groups:
+      - shop/orders-db
+      - shop/others
+verdict: YES — The group has 3 of 3 owners online and needs 2.
+active: "nowhere, epoch 0"
+resources:
+  - "main: db-0 Waiting"
+conditions:
+  Ready: FALSE Starting — db-0 is being released from the scheduling gate.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — db-0 is being released from the scheduling gate.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
+  Suspended: FALSE Quorate
+  Stalled: FALSE NoPersonNeeded
+  ReadyToFailOver: FALSE NotActive — The group starts next on n2.
+  OwnersSelected: FALSE ReplacementPending — The owners are being changed.
+votes:
+  n2: "counted, READY Eligible"
+  n5: "counted, READY Eligible"
+  n4: "counted, READY Eligible"
+look again: 15s

@@ -1,0 +1,12 @@
+story: "The new list would have quorum, but the old one may not."
+group: {nodes: [n1, n2, n3], pool: "3 owners"}
+nodes:
+  n2: missing
+  n3: unproven 3s
+  n4: online, record up
+record:
+  epoch: 3
+  claim: held n1
+  instances: [db-0 on n1]
+pods:
+  db-0: on n1, held, epoch 3, ready

@@ -1,0 +1,31 @@
+steps:
+  - write node record n3: the node is no longer an owner
+    is: up in boot-1
+  - write group record: "OwnersChanged: The group's owners are now n1, n2, n4, because the workload runs on n4."
+    epoch: 0
+    owners: "n1, n2, n4"
+    claim: none
+    instances:
+      - "db-0 on n4, found, admitted"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
+active: "nowhere, epoch 0"
+resources:
+  - "main: db-0 InDoubt"
+conditions:
+  Ready: FALSE Contradiction — db-0 on n4 never passed the scheduling gate and may be running where the group is not allowed to run. Delete each such pod with `kubectl -n shop delete pod NAME`.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE NotGated — Nothing is started alongside db-0 on n4, which never passed the scheduling gate."
+  Exclusive: "FALSE NotGated — db-0 on n4 never passed the scheduling gate and may be running. The group adopts such a pod in place once it is the only instance and runs on an online owner. Otherwise, delete the pod."
+  Suspended: FALSE Quorate
+  Stalled: TRUE Contradiction — db-0 on n4 never passed the scheduling gate and may be running where the group is not allowed to run. Delete each such pod with `kubectl -n shop delete pod NAME`.
+  ReadyToFailOver: FALSE NotActive — The group starts next on n1.
+  OwnersSelected: FALSE ReplacementPending — The owners are being changed.
+votes:
+  n1: "counted, READY Eligible"
+  n2: "counted, READY Eligible"
+  n3: "counted, READY Eligible"
+in doubt:
+  - "db-0 on n4, settled by StopProof, NodeFenced, OutOfService, Attested"
+not done:
+  - "Start: NotGated — Nothing is started alongside db-0 on n4, which never passed the scheduling gate."
+look again: 15s

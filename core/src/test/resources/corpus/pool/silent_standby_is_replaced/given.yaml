@@ -1,0 +1,11 @@
+story: "A standby that has been down for replaceAfter is replaced."
+group: {nodes: [n1, n2, n3], pool: "3 owners"}
+nodes:
+  n2: silent 6m, up for 5m
+  n4: online, record up
+record:
+  epoch: 3
+  claim: held n1
+  instances: [db-0 on n1]
+pods:
+  db-0: on n1, held, epoch 3, ready

@@ -1,0 +1,19 @@
+steps: []
+verdict: YES — The group has 3 of 3 owners online and needs 2.
+active: "n1, epoch 3"
+resources:
+  - "main: db-0 Ready"
+conditions:
+  Ready: TRUE Active — The group is active on n1 under epoch 3.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: TRUE InstancesReady — db-0 is ready on n1.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
+  Suspended: FALSE Quorate
+  Stalled: FALSE NoPersonNeeded
+  ReadyToFailOver: "TRUE SuccessorReady — If n1 fails, the group starts on n4 once n1 has lost its votes. If the node only loses its connection to the API server, the group fails over once an administrator has powered it off."
+  OwnersSelected: FALSE ReplacementPending — Owner n3 is cordoned. The owners change once the agents have applied the previous change.
+votes:
+  n1: "counted, ACTIVE Claimed"
+  n3: "counted, IMPOSSIBLE Cordoned — Node n3 is cordoned: it counts toward quorum, but the group does not start there."
+  n4: "counted, READY Eligible"
+look again: on the next event

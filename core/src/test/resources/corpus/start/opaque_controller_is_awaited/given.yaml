@@ -1,0 +1,7 @@
+story: "The controller of another operator has two minutes to create the next pod."
+group: {nodes: [n1, n2, n3]}
+workload: Rollout.argoproj.io db
+record:
+  epoch: 3
+  claim: held n1
+  since: 60s

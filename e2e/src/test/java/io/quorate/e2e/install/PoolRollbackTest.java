@@ -1,0 +1,49 @@
+package io.quorate.e2e.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.e2e.cluster.OperatorProcess;
+import io.quorate.e2e.fixture.Cluster;
+import io.quorate.e2e.fixture.OnOwnCluster;
+import io.quorate.e2e.fixture.ReleasedOperator;
+import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.TestOperator;
+import io.quorate.sampling.Area;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Rolls the operator back to the release with agents, which does not know {@code spec.owners}. */
+@OnOwnCluster
+@Sampled(affectedBy = Area.RECORDS)
+class PoolRollbackTest {
+    @Test
+    void the_released_operator_leaves_a_group_with_owners_alone(Scene scene, @TempDir Path dir) throws IOException {
+        var released = ReleasedOperator.of(ReleasedOperator.WITH_AGENTS, dir);
+        scene.create(Scene.POOL_GROUP, Scene.STATEFUL_SET);
+        var settings = TestOperator.installed(scene.namespace(), Optional.empty());
+        try (var _ = scene.operator(settings)) {
+            scene.awaitReason("Ready", "Active");
+        }
+        var pod = scene.pod().getMetadata();
+        var record = scene.record().getData();
+        var spec = scene.group().getSpec();
+
+        try (var _ = OperatorProcess.start(scene.plane(), Cluster.INSTALLED, released.classes(),
+                Map.of("QUORATE_KUBELET_MANAGERS", "kubelet,kwok"))) {
+            assertThat(scene.awaitReason("Stalled", "SpecUnreadable")).contains("spec.owners");
+            scene.awaitRenewals(3);
+        }
+
+        assertThat(scene.pod().getMetadata()).isEqualTo(pod);
+        assertThat(scene.record().getData()).isEqualTo(record);
+        assertThat(scene.group().getSpec()).isEqualTo(spec);
+        scene.operator(settings);
+        scene.awaitReason("Ready", "Active");
+        assertThat(scene.pod().getMetadata().getUid()).isEqualTo(pod.getUid());
+    }
+}
