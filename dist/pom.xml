@@ -166,6 +166,56 @@
             </configuration>
           </execution>
           <execution>
+            <id>status</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <!-- Java opens every library on the class path when it starts. -->
+                <manifestclasspath property="status.libraries" jarfile="${image}/quorate-status.jar">
+                  <classpath>
+                    <fileset dir="${image}/lib" includes="quorate-cli-* quorate-crds-* jackson-core-* jackson-databind-* jackson-annotations-* kubernetes-client-api-* kubernetes-model-core-* kubernetes-model-common-*"/>
+                  </classpath>
+                </manifestclasspath>
+                <jar destfile="${image}/quorate-status.jar">
+                  <manifest>
+                    <attribute name="Main-Class" value="io.quorate.cli.QuickStatus"/>
+                    <attribute name="Class-Path" value="${status.libraries}"/>
+                  </manifest>
+                </jar>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- After the phase package, at whose end the archive is written. -->
+            <id>krew</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <checksum file="${project.build.directory}/quorate-${project.version}.tar.gz" algorithm="SHA-256" property="archive.sha256"/>
+                <condition property="krew.os" value="darwin" else="linux">
+                  <os family="mac"/>
+                </condition>
+                <condition property="krew.arch" value="arm64" else="amd64">
+                  <os arch="aarch64"/>
+                </condition>
+                <copy file="src/main/krew/quorate.yaml" todir="${project.build.directory}/krew" overwrite="true">
+                  <filterset>
+                    <filter token="VERSION" value="${project.version}"/>
+                    <filter token="SHA256" value="${archive.sha256}"/>
+                    <filter token="OS" value="${krew.os}"/>
+                    <filter token="ARCH" value="${krew.arch}"/>
+                  </filterset>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <id>one-age</id>
             <phase>package</phase>
             <goals>
@@ -228,6 +278,33 @@
                 <argument>../examples/postgresql.yaml</argument>
                 <argument>../examples/fencing-method.yaml</argument>
                 <argument>../examples/relocation.yaml</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Only the archive gets this cache, because the image has no kubectl. -->
+            <id>status-aot-cache</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${image}/runtime/bin/java</executable>
+              <environmentVariables>
+                <PATH>${project.basedir}/src/main/rehearsal</PATH>
+              </environmentVariables>
+              <outputFile>${project.build.directory}/status-aot.log</outputFile>
+              <arguments>
+                <argument>-XX:AOTCacheOutput=${project.build.directory}/status.aot</argument>
+                <argument>-Xlog:aot=error</argument>
+                <argument>-XX:+UnlockDiagnosticVMOptions</argument>
+                <argument>-XX:-AOTAdapterCaching</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-Djdk.reflect.useNativeAccessorOnly=true</argument>
+                <argument>-jar</argument>
+                <argument>${image}/quorate-status.jar</argument>
+                <argument>status</argument>
+                <argument>-A</argument>
               </arguments>
             </configuration>
           </execution>

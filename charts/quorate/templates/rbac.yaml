@@ -170,6 +170,58 @@ rules:
   resources: [leases]
   verbs: [get]
 ---
+# Whoever has the built-in role view, edit or admin can run kubectl quorate status, explain, history and dashboard.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: quorate-viewer
+  labels: {{- include "quorate.labels" . | nindent 4 }}
+    rbac.authorization.k8s.io/aggregate-to-view: "true"
+rules:
+- apiGroups: [quorate.io]
+  resources: [resourcegroups, relocations]
+  verbs: [get, list, watch]
+- apiGroups: [coordination.k8s.io]
+  resources: [leases] # shows whether the operator is running, and its version
+  resourceNames: [{{ .Values.operator.leaseName | quote }}]
+  verbs: [get]
+---
+# Bind this role, for the whole cluster, to users who may run kubectl quorate simulate. It can read all pods and ConfigMaps.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: quorate-simulator
+  labels: {{- include "quorate.labels" . | nindent 4 }}
+rules:
+- apiGroups: [quorate.io]
+  resources: [resourcegroups, relocations, nodefences, fencingmethods]
+  verbs: [list]
+- apiGroups: [""]
+  resources: [nodes, pods, configmaps, persistentvolumeclaims, persistentvolumes]
+  verbs: [get, list]
+- apiGroups: [""]
+  resources: [services]
+  verbs: [get]
+- apiGroups: [apps]
+  resources: [statefulsets, deployments, replicasets]
+  verbs: [get, list]
+- apiGroups: [batch]
+  resources: [jobs, cronjobs]
+  verbs: [get, list]
+- apiGroups: [policy]
+  resources: [poddisruptionbudgets]
+  verbs: [list]
+- apiGroups: [discovery.k8s.io]
+  resources: [endpointslices]
+  verbs: [list]
+- apiGroups: [storage.k8s.io]
+  resources: [volumeattachments]
+  verbs: [list]
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  resourceNames: [{{ .Values.operator.leaseName | quote }}]
+  verbs: [get]
+---
 # Bind this role, in their namespaces, to users who may view groups and move them with a Relocation.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -4,6 +4,12 @@
   <formats>
     <format>tar.gz</format>
   </formats>
+  <files>
+    <file>
+      <source>${project.build.directory}/status.aot</source>
+      <outputDirectory>/</outputDirectory>
+    </file>
+  </files>
   <fileSets>
     <fileSet>
       <directory>${image}</directory>

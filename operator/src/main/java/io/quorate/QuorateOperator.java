@@ -40,6 +40,7 @@ import io.quorate.record.GroupRecords;
 import io.quorate.record.NodeRecords;
 import io.quorate.report.Events;
 import io.quorate.report.Reporter;
+import io.quorate.version.Version;
 import io.quorate.watch.EventSources;
 import io.quorate.watch.InformerStores;
 import java.time.Clock;
@@ -146,9 +147,10 @@ public final class QuorateOperator implements AutoCloseable {
                 overrider -> watched(overrider, settings));
     }
 
-    /** The pod's name, for people, and what makes each life of it another holder. */
+    /** The pod's name, a part that differs for each start, and the version, which {@code kubectl quorate} reads from the Lease. */
     private static String identity() {
-        return Optional.ofNullable(System.getenv("HOSTNAME")).orElse("quorate") + "_" + UUID.randomUUID();
+        return Optional.ofNullable(System.getenv("HOSTNAME")).orElse("quorate") + "_" + UUID.randomUUID()
+                + Version.IN_LEASE_HOLDER + Version.NUMBER;
     }
 
     private static <R extends HasMetadata> void watched(ControllerConfigurationOverrider<R> controller,

@@ -1,30 +1,41 @@
 package io.quorate.cli;
 
-import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.quorate.cli.access.ErrorMessages;
+import io.quorate.cli.access.Kubeconfig;
+import io.quorate.cli.access.Spelling;
+import io.quorate.cli.model.GroupView;
+import io.quorate.cli.model.OperatorView;
+import io.quorate.cli.text.Terminal;
+import io.quorate.core.record.Sentences;
 import io.quorate.version.Version;
-import java.nio.file.Files;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The commands. Exit codes: 0 done, 1 refused or not possible, 2 wrongly called. */
-@Command(name = "kubectl quorate", mixinStandardHelpOptions = true, version = Version.NUMBER, subcommands = {
-        ConfirmStopped.class,
-        CheckInstall.class,
-        CheckAgents.class,
-        CheckUninstall.class,
-        ApplyCrds.class,
-        PrintVersion.class}, description = "Administer Quorate. The commands use your kubeconfig and your credentials, as"
-                + " kubectl does.")
+@Command(name = "kubectl quorate", mixinStandardHelpOptions = true, version = Version.NUMBER, description = "Administer Quorate. The commands use your kubeconfig and your credentials, as"
+        + " kubectl does.")
 public final class CommandLine {
 
-    private static final int PATIENCE_MS = 60_000;
+    private static final List<Class<?>> COMMANDS = List.of(Status.class, Explain.class, History.class, Move.class,
+            SetRun.Pause.class, SetRun.Resume.class, Simulate.class,
+            Dashboard.class, ConfirmStopped.class, CheckInstall.class, CheckAgents.class, CheckUninstall.class,
+            ApplyCrds.class, PrintVersion.class, Completion.class);
+
+    @Spec
+    private CommandSpec spec;
 
     @Option(names = "--context", scope = ScopeType.INHERIT, paramLabel = "NAME", description = "The kubeconfig context to use. Default: the current context")
     private String context;
@@ -35,55 +46,63 @@ public final class CommandLine {
     private CommandLine() {}
 
     public static void main(String[] args) {
-        System.exit(run(args));
-    }
-
-    /** The exit code. */
-    public static int run(String... args) {
         // People are told what matters by the commands themselves.
-        Logger.getLogger("").setLevel(Level.SEVERE);
-        return commands().setExecutionExceptionHandler((e, line, _) -> {
-            line.getErr().println(line.getColorScheme().errorText(words(e)));
-            return 1;
-        }).execute(args);
+        Logger.getLogger("").setLevel(Level.OFF);
+        var charset = StandardCharsets.UTF_8;
+        System.exit(run(new PrintWriter(System.out, true, charset), new PrintWriter(System.err, true, charset), args));
     }
 
-    static picocli.CommandLine commands() { return new picocli.CommandLine(new CommandLine()); }
-
-    /** As kubectl would connect. In an incident the API server may be slow, and who asks can wait. */
-    KubernetesClient client() {
-        if (kubeconfig != null && !(Files.isRegularFile(kubeconfig) && Files.isReadable(kubeconfig))) {
-            throw new IllegalArgumentException(
-                    "--kubeconfig " + kubeconfig + ": cannot read the file; check its path and permissions");
+    /** Runs a command, and returns its exit code. */
+    public static int run(PrintWriter out, PrintWriter err, String... args) {
+        if (args.length > 0 && args[0].equals(Complete.COMMAND)) {
+            new Complete(List.of(args).subList(1, args.length)).lines(commands().getCommandSpec())
+                    .forEach(out::println);
+            return 0;
         }
-        var config = kubeconfig == null
-                ? Config.autoConfigure(context)
-                : Config.fromKubeconfig(context, kubeconfig.toFile());
-        if (kubeconfig != null && context == null && config.getCurrentContext() == null) {
-            throw new IllegalArgumentException(
-                    "--kubeconfig " + kubeconfig + ": the file has no current context; select one with --context");
-        }
-        if (context != null && (config.getCurrentContext() == null
-                || !context.equals(config.getCurrentContext().getName()))) {
-            throw new IllegalArgumentException("--context " + context
-                    + ": the kubeconfig has no such context; list the contexts with kubectl config get-contexts");
-        }
-        config.setConnectionTimeout(PATIENCE_MS);
-        config.setRequestTimeout(PATIENCE_MS);
-        return new KubernetesClientBuilder().withConfig(config).build();
+        // picocli needs time to inspect each command, so it gets only the one that is called.
+        var called = COMMANDS.stream()
+                .filter(command -> args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0]))
+                .toList();
+        return commands(called.isEmpty() ? COMMANDS : called).setOut(out).setErr(err).setExpandAtFiles(false)
+                .setParameterExceptionHandler((e, _) -> fail(e.getCommandLine(), usageError(e), 2))
+                .setExecutionExceptionHandler((e, line, _) -> fail(line, ErrorMessages.describe(e), 1)).execute(args);
     }
 
-    private static String words(Exception e) {
-        return switch (e) {
-            case KubernetesClientException refused when refused.getStatus() != null -> refused.getStatus().getMessage();
-            case KubernetesClientException unanswered when unanswered.getCause() != null ->
-                "Cannot reach the API server (" + root(unanswered) + "); check its address with kubectl cluster-info";
-            default -> e.getMessage();
-        };
+    static picocli.CommandLine commands() { return commands(COMMANDS); }
+
+    private static picocli.CommandLine commands(List<Class<?>> commands) {
+        var root = new picocli.CommandLine(new CommandLine());
+        commands.forEach(root::addSubcommand);
+        return root;
     }
 
-    /** What it began with; what stands around it says only that something went wrong. */
-    private static Throwable root(Throwable e) {
-        return e.getCause() == null ? e : root(e.getCause());
+    private static String usageError(ParameterException e) {
+        var command = e.getCommandLine();
+        var suggestion = e instanceof UnmatchedArgumentException unmatched && !unmatched.getUnmatched().isEmpty()
+                ? Spelling.suggest(unmatched.getUnmatched().getFirst(),
+                        (unmatched.isUnknownOption() ? command.getCommandSpec().optionsMap() : command.getSubcommands())
+                                .keySet())
+                : "";
+        return Sentences.join(e.getMessage().replaceFirst("^Error: ", ""),
+                "See " + command.getCommandSpec().qualifiedName() + " --help.") + suggestion;
+    }
+
+    private static int fail(picocli.CommandLine command, String message, int exitCode) {
+        command.getErr().println(Terminal.printable(message));
+        return exitCode;
+    }
+
+    Kubeconfig kubeconfig() { return new Kubeconfig(Optional.ofNullable(kubeconfig), Optional.ofNullable(context)); }
+
+    KubernetesClient client() { return kubeconfig().connect(); }
+
+    Terminal terminal() { return Terminal.of(spec.commandLine().getOut(), spec.commandLine().getErr()); }
+
+    void warnIfStale(GroupView group, OperatorView operator) {
+        operator.warnings().forEach(terminal()::warn);
+        if (group.stale()) {
+            terminal().warn("The operator has not reconciled the current spec of " + group.name()
+                    + " yet, so its status is out of date.");
+        }
     }
 }

@@ -6,10 +6,17 @@ import io.quorate.act.FenceRequest;
 import io.quorate.api.v1alpha1.AttestationSpec;
 import io.quorate.api.v1alpha1.InDoubt;
 import io.quorate.api.v1alpha1.MachineSpec;
+import io.quorate.api.v1alpha1.OwnerStatus;
 import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.cli.model.Advice;
+import io.quorate.cli.model.GroupView;
+import io.quorate.cli.text.ExplainText;
+import io.quorate.cli.text.Table;
+import io.quorate.cli.text.Terminal;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Machine;
 import io.quorate.observe.node.Fences;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +28,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
@@ -39,7 +47,7 @@ final class ConfirmStopped implements Callable<Integer> {
     @ParentCommand
     private CommandLine line;
 
-    @Parameters(paramLabel = "NODE", description = "Name of the node.")
+    @Parameters(paramLabel = "NODE", arity = "0..1", description = "Name of the node. Without it, the command lists what is in doubt.")
     private String node;
 
     @Option(names = "--boot-id", paramLabel = "ID", description = "ID of the boot that has ended, from the group's status. The confirmation does not apply to later boots.")
@@ -49,7 +57,7 @@ final class ConfirmStopped implements Callable<Integer> {
     private String statement;
 
     /** One instance in doubt, and whose. */
-    private record Doubt(String group, InDoubt instance) {
+    private record Doubt(String group, InDoubt instance, boolean nodeLost) {
 
         String words() { return group + ": " + instance.pod(); }
 
@@ -60,9 +68,26 @@ final class ConfirmStopped implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (var client = line.client()) {
-            return confirm(client);
+        if (node == null && bootId != null) {
+            throw new ParameterException(spec.commandLine(), "--boot-id " + bootId + ": also name the node");
         }
+        try (var client = line.client()) {
+            return node == null ? list(doubts(client), line.terminal()) : confirm(client);
+        }
+    }
+
+    private static int list(List<Doubt> doubts, Terminal terminal) {
+        if (doubts.isEmpty()) {
+            terminal.println("No instance is in doubt, so there is nothing to confirm.");
+            return 0;
+        }
+        var table = new Table(List.of("NODE", "GROUP", "POD", "ACCEPTS CONFIRMATION"));
+        doubts.forEach(doubt -> table.add(Terminal.Style.PLAIN, Arrays.asList(doubt.instance().node(), doubt.group(),
+                doubt.instance().pod(), doubt.accepts() ? "yes" : "no")));
+        table.print(terminal);
+        new ExplainText(terminal).printAdvice(doubts.stream().filter(doubt -> doubt.accepts() && doubt.nodeLost())
+                .map(doubt -> Advice.confirm(doubt.instance())).distinct().toList());
+        return 0;
     }
 
     private int confirm(KubernetesClient client) {
@@ -109,8 +134,16 @@ final class ConfirmStopped implements Callable<Integer> {
         return client.resources(ResourceGroup.class).inAnyNamespace().list().getItems().stream()
                 .filter(g -> g.getStatus() != null && g.getStatus().inDoubt() != null)
                 .flatMap(g -> g.getStatus().inDoubt().stream()
-                        .map(i -> new Doubt(g.getMetadata().getNamespace() + "/" + g.getMetadata().getName(), i)))
+                        .map(i -> new Doubt(g.getMetadata().getNamespace() + "/" + g.getMetadata().getName(), i,
+                                isLost(g, i))))
                 .toList();
+    }
+
+    /** A pod is also in doubt during an orderly stop, which needs no confirmation. */
+    private static boolean isLost(ResourceGroup group, InDoubt doubt) {
+        var view = GroupView.of(group);
+        return view.health() == GroupView.Health.NeedsPerson || view.owners().stream()
+                .anyMatch(owner -> owner.node().equals(doubt.node()) && owner.vote() == OwnerStatus.Vote.Missing);
     }
 
     private static Set<Machine> machines(List<Doubt> doubts) {

@@ -43,8 +43,9 @@ class CorpusWordsTest {
     void each_text_is_said_in_a_situation() {
         var said = files(CORPUS, "then.yaml").map(f -> text(f).replace("\\\"", "\""))
                 .collect(Collectors.joining());
-        // Votes have no situations yet: what they say is said of settings.
-        var sources = files(CORE, ".java").filter(f -> !f.startsWith(CORE.resolve("voting"))).toList();
+        // Votes have no situations yet: what they say is said of settings. A forecast is about several groups: see ForecastTest.
+        var sources = files(CORE, ".java")
+                .filter(f -> !f.startsWith(CORE.resolve("voting")) && !f.startsWith(CORE.resolve("forecast"))).toList();
         assertThat(sources).hasSizeGreaterThan(80);
         assertThat(sources.stream().flatMap(f -> TEXT.matcher(bare(text(f))).results())
                 .map(m -> m.group(1).replace("\\\"", "\"").strip()).filter(t -> t.length() > 3)

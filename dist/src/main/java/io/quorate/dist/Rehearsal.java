@@ -23,6 +23,6 @@ final class Rehearsal {
                 }
             }
         }
-        System.exit(CommandLine.run("--help"));
+        CommandLine.main(new String[]{"--help"});
     }
 }

@@ -12,7 +12,7 @@ final class HealthyCluster {
 
     private static final int TICK_SECONDS = 2;
 
-    final World world = new World(new Random(1), false);
+    final World world;
     /** The operator's read requests, in order. */
     final List<String> reads = new ArrayList<>();
     /** The operator's write requests, in order. */
@@ -25,7 +25,13 @@ final class HealthyCluster {
     /** The number of requests that have failed. */
     int errors;
 
-    HealthyCluster() {
+    HealthyCluster() { this(1, false); }
+
+    HealthyCluster(long seed, boolean agents) {
+        world = new World(new Random(seed), false);
+        if (agents) {
+            world.agents.enable();
+        }
         IntStream.rangeClosed(1, 3).forEach(i -> world.buy("n" + i));
         world.power.install();
         operator = new SimulatedOperator("one", world, new OperatorClock(() -> world.millis, 0, 1),

@@ -285,7 +285,7 @@
 - {rule: evidence stands against no pod that was never deleted, file: core/proof/Settlement.java, find: "revived(s).withInstances(i -> i.settled()", replace: "s.record().withInstances(i -> i.settled()"}
 - {rule: what was let through is not told of as found, file: core/owners/Situation.java, find: "i -> !i.ungated() || i.settled() || pod.epoch().isEmpty()", replace: "i -> true"}
 - {rule: an epoch that was rewritten on a pod is put back, file: core/rules/Starting.java, find: "pod.get().epoch().equals(OptionalLong.of(claim.get().epoch()))", replace: "pod.get().epoch().isPresent()"}
-- {rule: nothing is decided on a record that contradicts itself, file: core/owners/Situation.java, find: "var state = given.sensible();", replace: "var state = given;"}
+- {rule: nothing is decided on a record that contradicts itself, file: core/owners/Situation.java, find: "withOwners(given.sensible())", replace: "withOwners(given)"}
 - {rule: a request for an avoided node is tried once, file: core/owners/Relocations.java, find: "d.to().equals(node) && d.time().isAfter(r.since())", replace: "false"}
 - {rule: a pod that cannot begin leaves its node, file: core/rules/StartTimeout.java, find: "Optional.of(NOT_BEGUN)", replace: "Optional.empty()"}
 - {rule: machines are told apart by their system uuid, file: core/record/Machine.java, find: "&& systemUuid.equals(other.systemUuid)", replace: ""}

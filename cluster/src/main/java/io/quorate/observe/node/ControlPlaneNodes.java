@@ -30,6 +30,18 @@ public final class ControlPlaneNodes {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns whether an API server and a majority of etcd are left without these nodes. */
+    public static boolean survives(List<Node> members, Set<String> lost) {
+        var apiServers = members.stream().filter(node -> has(node, API_SERVER)).toList();
+        var etcd = members.stream().filter(ControlPlaneNodes::runsEtcd).toList();
+        return (apiServers.isEmpty() || remaining(apiServers, lost) > 0)
+                && (etcd.isEmpty() || remaining(etcd, lost) > etcd.size() / 2);
+    }
+
+    private static long remaining(List<Node> nodes, Set<String> lost) {
+        return nodes.stream().filter(node -> !lost.contains(node.getMetadata().getName())).count();
+    }
+
     /** k3s and RKE2 label their etcd members. Other distributions do not, and by default run etcd beside each API server. */
     private static boolean runsEtcd(Node node) {
         var version = Optional.ofNullable(node.getStatus()).map(NodeStatus::getNodeInfo)

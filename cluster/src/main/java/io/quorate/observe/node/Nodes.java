@@ -58,7 +58,7 @@ public final class Nodes {
                 hasReadyStatus(node, "Unknown")
                         ? heartbeats.unknownFor(name, askedAt)
                         : heartbeats.notReadyFor(name, ready, askedAt),
-                Boolean.TRUE.equals(node.getSpec().getUnschedulable()), remediation,
+                isDraining(node), remediation,
                 outOfService(name, node, heartbeats, record), room, sights, fencer, record);
     }
 

@@ -36,7 +36,7 @@ public final class Capacity {
     }
 
     /** Returns what the group would request of another node, where its pods are created from the current templates. */
-    static Map<String, Long> askedNext(GroupState state) {
+    public static Map<String, Long> askedNext(GroupState state) {
         return total(state.pods(), state.surroundings().nextPods().requests());
     }
 

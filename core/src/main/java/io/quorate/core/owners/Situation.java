@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -162,6 +163,11 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
 
     public Optional<Owner> owner(String node) { return Lists.find(owners, o -> o.node().equals(node)); }
 
+    /** Returns the owners that could take over, starting with the {@link #successor}. */
+    public List<String> successors() {
+        return list.stream().filter(this::ready).sorted(Succession.preference(state, record)).toList();
+    }
+
     /** Whether the group could become active there. */
     boolean ready(String node) {
         return owner(node).filter(o -> o.takeOver() == Owner.TakeOver.READY).isPresent();
@@ -199,8 +205,17 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
     public Situation without(String lost) {
         var nodes = new HashMap<>(state.nodes());
         nodes.computeIfPresent(lost, (name, node) -> node.silentFor(state.grace()));
+        return leaving(lost, ReleaseReason.NodeSilent, nodes);
+    }
+
+    /** The same for a node that the group leaves for any reason. The node itself stays as it is. */
+    public Situation leaving(String node, ReleaseReason why) {
+        return leaving(node, why, state.nodes());
+    }
+
+    private Situation leaving(String lost, ReleaseReason why, Map<String, ObservedNode> nodes) {
         var left = record.withInstances(Lists.filter(record.instances(), i -> !i.node().equals(lost)))
-                .release(ReleaseReason.NodeSilent, state.now());
+                .release(why, state.now());
         var pods = new ArrayList<ObservedPod>();
         for (var pod : state.pods()) {
             var there = pod.node().filter(lost::equals).isPresent()

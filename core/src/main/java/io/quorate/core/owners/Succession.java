@@ -208,18 +208,23 @@ public final class Succession {
      * constraints not kept, then by policy.
      */
     static Optional<String> choice(GroupState state, GroupRecord record, List<Owner> owners) {
+        return owners.stream().filter(o -> o.takeOver() == Owner.TakeOver.READY).map(Owner::node)
+                .min(preference(state, record));
+    }
+
+    static Comparator<String> preference(GroupState state, GroupRecord record) {
         var goingBack = record.held().isEmpty()
                 && record.claim().filter(c -> c.left().filter(ReleaseReason.Failback::equals).isPresent()).isPresent();
         var leastLoaded = state.declared().failover().kind() == FailoverPolicy.Kind.LEAST_LOADED
                 && !Startup.next(record) && !goingBack;
-        var order = Comparator.<String>comparingInt(n -> Relocations.target(state, n) ? 0 : 1)
+        return Comparator.<String>comparingInt(n -> Relocations.target(state, n) ? 0 : 1)
                 .thenComparingInt(n -> state.node(n).struck().isPresent() ? 1 : 0)
                 .thenComparingInt(n -> FlappingBackoff.of(state, n, "").isPresent() ? 1 : 0)
                 .thenComparingInt(n -> FailureBackoff.of(state, record, n, "").isPresent() ? 1 : 0)
                 .thenComparingInt(n -> state.node(n).room().softTaints().isEmpty() ? 0 : 1)
                 .thenComparingInt(n -> Constraints.unkept(state, state.node(n)))
                 .thenComparingInt(n -> leastLoaded ? state.node(n).room().load() : 0);
-        return owners.stream().filter(o -> o.takeOver() == Owner.TakeOver.READY).map(Owner::node).min(order);
+
     }
 
     /** Why a group that is to start does not start on an earlier owner that could take it as well. */

@@ -78,6 +78,13 @@ public record AgentObservations(long newerEpoch, Optional<VotingRecord> guarded,
                 sealRequested, sealedConfig, lease);
     }
 
+    public AgentObservations withUnavailableAgents(Map<String, String> next) {
+        return new AgentObservations(newerEpoch, guarded, unguardedPods, revokedPods, unrequestedPods, exitedContainers,
+                withdrawal, votersOutdated, freshConfig, isolatedNodes,
+                next, allAgentsAvailable, podsWithAgentVolume, sealableConfig, votesFreeFor, sealRequested,
+                sealedConfig, lease);
+    }
+
     /** These observations without the duration that grows by itself. Any other change triggers a reconciliation. */
     public AgentObservations reconcileTriggers() {
         return new AgentObservations(newerEpoch, guarded, unguardedPods, revokedPods, unrequestedPods, exitedContainers,

@@ -47,6 +47,10 @@ public record GroupState(Instant now, Duration downAfter, Declaration declared, 
         return new GroupState(now, downAfter, next, shownEpoch, recorded, nodes, pods, workloads, surroundings);
     }
 
+    public GroupState withNodes(Map<String, ObservedNode> next) {
+        return new GroupState(now, downAfter, declared, shownEpoch, recorded, next, pods, workloads, surroundings);
+    }
+
     public GroupState with(Surroundings known) {
         return new GroupState(now, downAfter, declared, shownEpoch, recorded, nodes, pods, workloads, known);
     }

@@ -92,6 +92,16 @@ public record ObservedNode(String name, boolean exists, Machine machine, Heartbe
                 outOfService, room, fences, fencer, record);
     }
 
+    public ObservedNode asCordoned() {
+        return new ObservedNode(name, exists, machine, heartbeat, ready, notReadyFor, true, remediation, outOfService,
+                room, fences, fencer, record);
+    }
+
+    public ObservedNode with(Room nextRoom, Optional<NodeRecord> nextRecord) {
+        return new ObservedNode(name, exists, machine, heartbeat, ready, notReadyFor, cordoned, remediation,
+                outOfService, nextRoom, fences, fencer, nextRecord);
+    }
+
     /** Whether asking for a fence may lead to one; of a node with neither object nor record nobody knows what to fence. */
     public boolean fenceable() {
         return fencer.compareTo(Fencer.BROKEN) > 0 && (exists || record.isPresent());

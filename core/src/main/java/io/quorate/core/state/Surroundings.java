@@ -80,6 +80,10 @@ public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Read
             nodes = List.copyOf(nodes);
             constraints = List.copyOf(constraints);
         }
+
+        public Other on(Optional<String> nextNode, boolean nextReady) {
+            return new Other(exists, nextNode, nextReady, priority, nodes, constraints, readyToFailOver);
+        }
     }
 
     /** A group that goes before this one where room is short; {@code node} is where it would go. */
@@ -118,5 +122,15 @@ public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Read
         return new Surroundings(objects, sufficient, window, others, rivals, relocations, testimony, shared, wrong,
                 refusing,
                 vitalToControlPlane, nextPods, next);
+    }
+
+    public Surroundings withOthers(Map<String, Other> next) {
+        return new Surroundings(objects, sufficient, window, next, rivals, relocations, testimony, shared, wrong,
+                refusing, vitalToControlPlane, nextPods, pool);
+    }
+
+    public Surroundings withTestimony(AgentObservations next) {
+        return new Surroundings(objects, sufficient, window, others, rivals, relocations, next, shared, wrong, refusing,
+                vitalToControlPlane, nextPods, pool);
     }
 }

@@ -18,7 +18,7 @@ public final class Bench implements DemoStory {
 
     /** The benchmarks, named as on the command line. */
     enum Scenario {
-        FAILOVER, LOSS, SCALE
+        FAILOVER, LOSS, SCALE, CLI
     }
 
     /**
@@ -29,7 +29,7 @@ public final class Bench implements DemoStory {
      */
     public record Size(Scenario scenario, int nodes, int groups) {
 
-        private static final Pattern ARGUMENT = Pattern.compile("(failover|loss|scale)=(\\d+),(\\d+)");
+        private static final Pattern ARGUMENT = Pattern.compile("(failover|loss|scale|cli)=(\\d+),(\\d+)");
 
         /** Parses the first argument of the form {@code SCENARIO=NODES,GROUPS}, if there is one. */
         public static Optional<Size> parse(List<String> arguments) {
@@ -40,6 +40,8 @@ public final class Bench implements DemoStory {
     }
 
     private final Size size;
+    private final ControlPlane plane;
+    private final Path checkout;
     private final Timeline timeline;
     private final Check check;
     private final BenchCluster cluster;
@@ -47,13 +49,15 @@ public final class Bench implements DemoStory {
 
     public Bench(Size size, ControlPlane plane, Path chart, Timeline timeline) {
         this.size = size;
+        this.plane = plane;
+        checkout = chart.resolve("../..").normalize();
         this.timeline = timeline;
         check = new Check(timeline, () -> {}, Duration.ofMinutes(30));
         timeline.does("Install Quorate and start the operator");
         cluster = new BenchCluster(plane, chart, switch (size.scenario()) {
             case FAILOVER -> FailoverCost.nodesToCrash(size.nodes());
             case LOSS -> List.of(LossCost.LOST_NODE);
-            case SCALE -> List.of();
+            case SCALE, CLI -> List.of();
         });
     }
 
@@ -62,6 +66,7 @@ public final class Bench implements DemoStory {
         rows.addAll(switch (size.scenario()) {
             case FAILOVER -> new FailoverCost(cluster, check, timeline).rows(size.nodes());
             case LOSS -> new LossCost(cluster, check, timeline).rows(size.nodes(), size.groups());
+            case CLI -> new CliCost(cluster, plane, checkout, check, timeline).rows(size.nodes(), size.groups());
             case SCALE -> new ScaleCost(cluster, check, timeline).rows(size.nodes(), size.groups());
         });
         return check.failures();

@@ -169,7 +169,8 @@ public final class Demo {
 
     private static List<String> toReach(ControlPlane plane) {
         return List.of("export KUBECONFIG=" + plane.adminKubeconfig(),
-                "export PATH=" + plane.binaries().kubectl().getParent() + ":$PATH");
+                "export PATH=" + chart().resolve("../../bin").normalize() + ":" + plane.binaries().kubectl().getParent()
+                        + ":$PATH");
     }
 
     /** @param toReach how another shell gets at what the story is played on */
@@ -202,6 +203,7 @@ public final class Demo {
 
     /** Goes on to show what changes, until a signal comes. */
     private void stay(DemoStory story, List<String> toReach) {
+        story.recover();
         var lines = new ArrayList<>(List.of("",
                 "The cluster keeps running until you press Ctrl-C, and changes are shown here. In another shell:", ""));
         Stream.concat(toReach.stream(), story.toTry().stream()).forEach(line -> lines.add("  " + line));

@@ -98,9 +98,20 @@ final class NineNodes implements DemoStory {
 
     @Override
     public List<String> toTry() {
-        return List.of("kubectl get rg -A", "kubectl describe rg -n " + NAMESPACE + " g226",
+        return List.of("kubectl quorate status -A", "kubectl quorate explain -n " + NAMESPACE + " g226",
+                "kubectl quorate history -n " + NAMESPACE + " g226",
+                "kubectl quorate simulate --each-node",
+                "kubectl quorate dashboard -A     # prints the address of the page",
                 "kubectl get events -n " + NAMESPACE,
                 "kill -9 " + nodes.get("n202").pid().orElse(0) + "     # n202 crashes");
+    }
+
+    @Override
+    public void recover() {
+        timeline.does("Boot the other seven nodes again");
+        KwokNode.bootAll(nodes.values().stream().filter(n -> !n.running()).toList());
+        HOME.keySet().forEach(group -> check.becomes(group + " is ready",
+                () -> differs("condition Ready", groups.status(group, "Ready"), "True")));
     }
 
     private void first() {

@@ -25,4 +25,7 @@ public interface DemoStory extends AutoCloseable {
 
     @Override
     void close();
+
+    /** Prepares the cluster for a user who keeps it running after the story. */
+    default void recover() {}
 }

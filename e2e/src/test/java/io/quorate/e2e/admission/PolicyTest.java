@@ -4,6 +4,7 @@ import static io.quorate.e2e.fixture.Scene.GROUP;
 import static io.quorate.e2e.fixture.Scene.STATEFUL_SET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -195,6 +196,25 @@ class PolicyTest {
             record.getData().put("epoch", "0");
             assertThatThrownBy(() -> operator.resource(record).update())
                     .hasMessageContaining("the epoch must stay the same or increase by one");
+        }
+    }
+
+    @Test
+    void the_operator_can_neither_delete_a_config_map_nor_make_drains_depend_on_itself(Scene scene) {
+        scene.createIn(Cluster.INSTALLED, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: $0}");
+
+        try (var operator = scene.plane()
+                .clientFor(scene.plane().serviceAccountKubeconfig(Cluster.INSTALLED, "quorate"))) {
+            assertThatThrownBy(
+                    () -> operator.configMaps().inNamespace(Cluster.INSTALLED).withName(scene.namespace()).delete())
+                    .hasMessageContaining("may not delete ConfigMaps");
+            scene.until("the policy refuses the change", _ -> {
+                var drain = operator.admissionRegistration().v1().validatingWebhookConfigurations()
+                        .withName("quorate-drain").get();
+                drain.getWebhooks().getFirst().setFailurePolicy("Fail");
+                return String.valueOf(catchThrowable(() -> operator.resource(drain).dryRun(true).update()))
+                        .contains("may change only the caBundle");
+            });
         }
     }
 

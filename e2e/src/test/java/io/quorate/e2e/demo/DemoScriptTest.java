@@ -64,7 +64,7 @@ class DemoScriptTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ''                          | choose a benchmark: failover, loss, scale, outage or soak
+            ''                          | choose a benchmark: failover, loss, scale, cli, outage or soak
             loss scale                  | loss and scale: run one benchmark at a time
             loss --nodes                | --nodes: "" is not a number from 10 to 5000
             scale --nodes 9             | --nodes: "9" is not a number from 10 to 5000

@@ -4,6 +4,7 @@ import static io.quorate.e2e.fixture.Scene.POOL_GROUP;
 import static io.quorate.e2e.fixture.Scene.STATEFUL_SET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.v1alpha1.HistoryEntry;
 import io.quorate.api.v1alpha1.OwnerStatus;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Sampled;
@@ -167,5 +168,18 @@ class NodePoolTest {
 
     private static List<KwokNode> firstGeneration(Scene scene) {
         return List.of(scene.node(1), scene.node(2), scene.node(3));
+    }
+
+    @Test
+    @Sampled(affectedBy = Area.OPERATOR)
+    void a_node_that_an_autoscaler_has_tainted_is_left_as_if_it_were_cordoned(Scene scene) {
+        scene.active(Scene.STATEFUL_SET);
+
+        scene.kubectl("taint", "node", "$1", "karpenter.sh/disrupted:NoSchedule");
+        scene.kubectl("delete", "pod", "db-0");
+
+        scene.awaitActive(2);
+        assertThat(scene.group().getStatus().history().getFirst()).returns("Move", HistoryEntry::action)
+                .returns("Cordoned", HistoryEntry::reason);
     }
 }

@@ -267,8 +267,10 @@ class ChartTest {
         assertThat(named(made, "AdmissionPolicy")).doesNotContain("quorate-gate").contains("quorate-gate-required");
         assertThat(one(made, Deployment.class, "quorate").getSpec().getTemplate().getSpec().getContainers().getFirst()
                 .getEnv()).extracting(EnvVar::getName).contains("QUORATE_WEBHOOK_PORT");
-        assertThat(HelmChart.template(plane, "--kube-version", "1.36.0")).doesNotContain("QUORATE_WEBHOOK_PORT",
-                "MutatingWebhookConfiguration");
+        assertThat(HelmChart.template(plane, "--kube-version", "1.36.0"))
+                .doesNotContain("MutatingWebhookConfiguration");
+        assertThat(HelmChart.template(plane, "--kube-version", "1.36.0", "--set", "admission.drainProtection=false"))
+                .doesNotContain("QUORATE_WEBHOOK_PORT", "WebhookConfiguration");
     }
 
     @Test

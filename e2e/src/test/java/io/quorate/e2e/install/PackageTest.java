@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.quorate.e2e.cluster.ControlPlane;
+import io.quorate.e2e.fixture.Cli;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.OperatorSetup;
@@ -58,7 +60,8 @@ class PackageTest {
     }
 
     @Test
-    void the_archive_contains_the_cli_and_the_chart(ControlPlane plane, @TempDir Path dir) {
+    void the_archive_contains_the_cli_and_the_chart(Scene scene, @TempDir Path dir) {
+        var plane = scene.plane();
         Command.run(List.of("tar", "-xzf", archive("tar.gz").toString(), "-C", dir.toString(),
                 "--strip-components=1"), Map.of());
 
@@ -66,8 +69,30 @@ class PackageTest {
                 Command.run(List.of("env", "-i", "PATH=/usr/bin:/bin", dir.resolve("bin/kubectl-quorate").toString()),
                         Map.of()))
                 .startsWith("Usage: kubectl quorate");
+        scene.active(STATEFUL_SET);
+        scene.awaitRest();
+        // Only the short option takes the launcher's quick path.
+        assertThat(Stream.of("-n", "--namespace")
+                .map(option -> Command.run(List.of("env", "-i",
+                        "PATH=" + plane.binaries().kubectl().getParent() + ":/usr/bin:/bin", "HOME=" + dir,
+                        dir.resolve("bin/kubectl-quorate").toString(), "status", option, scene.namespace(),
+                        "--kubeconfig=" + plane.adminKubeconfig()), Map.of())))
+                .containsOnly(Cli.run(plane.adminKubeconfig(), "status db -n " + scene.namespace()).out());
         assertThat(plane.helm("lint", "--strict", dir.resolve("charts/quorate").toString()))
                 .contains("0 chart(s) failed");
+    }
+
+    @Test
+    void the_krew_manifest_describes_the_archive() throws IOException {
+        var manifest = CHECKOUT.resolve("dist/target/krew/quorate.yaml");
+        assumeTrue(Files.exists(manifest)
+                && Files.getLastModifiedTime(manifest).compareTo(Files.getLastModifiedTime(archive("tar.gz"))) >= 0,
+                "The krew manifest has not been built: run mvn -DskipTests -pl dist -am verify");
+        var platform = new YAMLMapper().readTree(manifest.toFile()).at("/spec/platforms/0");
+
+        assertThat(archive("tar.gz")).hasDigest("SHA-256", platform.get("sha256").asText());
+        assertThat(Command.run(List.of("tar", "-tzf", archive("tar.gz").toString()), Map.of()).lines())
+                .contains(platform.at("/files/0/from").asText().replace("*", platform.get("bin").asText()));
     }
 
     @Test

@@ -99,6 +99,11 @@ class ReleasedApiTest {
                     // The gate is also added to bound pods from a backup, which the releases rejected.
                     o.findValues("matchConditions").forEach(conditions -> ((ArrayNode) conditions)
                             .removeIf(c -> c.path("name").asText().equals("not-bound")));
+                    // These policies restrict only the operator, and have become stricter. PolicyTest and WebhookTest check their effect.
+                    if (Set.of("quorate-operator-records", "quorate-operator-webhook")
+                            .contains(o.at("/metadata/name").asText()) && o.get("spec") instanceof ObjectNode spec) {
+                        spec.remove(List.of("variables", "validations"));
+                    }
                     o.findValues("env").forEach(env -> ((ArrayNode) env)
                             .removeIf(v -> v.path("name").asText().equals("JAVA_TOOL_OPTIONS")));
                     found.put(o.get("kind").asText() + " " + o.at("/metadata/namespace").asText() + "/"
@@ -107,7 +112,7 @@ class ReleasedApiTest {
         return found;
     }
 
-    /** Removes the wording of alerts and dashboard panels, and the runbook headings that alerts link to. */
+    /** Removes the wording of alerts, the wording and layout of dashboard panels, and the runbook headings that alerts link to. */
     private static void stripMonitoringTexts(JsonNode object) {
         for (var rule : object.findParents("alert")) {
             var annotations = (ObjectNode) rule.get("annotations");
@@ -116,7 +121,8 @@ class ReleasedApiTest {
         }
         if (object.get("data") instanceof ObjectNode data && data.has(DASHBOARD)) {
             var dashboard = Serialization.unmarshal(data.get(DASHBOARD).asText(), JsonNode.class);
-            dashboard.get("panels").forEach(panel -> ((ObjectNode) panel).remove(List.of("title", "description")));
+            dashboard.get("panels")
+                    .forEach(panel -> ((ObjectNode) panel).remove(List.of("title", "description", "gridPos")));
             data.set(DASHBOARD, dashboard);
         }
     }

@@ -44,7 +44,8 @@ class RightsTest {
             new Right(Cluster.INSTALLED, "update", "coordination.k8s.io/leases"),
             "the SDK, by a SelfSubjectRulesReview before it takes part in an election; it only patches");
 
-    private static final Set<String> PEOPLES = Set.of("quorate-attester", "quorate-relocator");
+    private static final Set<String> PEOPLES = Set.of("quorate-attester", "quorate-relocator", "quorate-viewer",
+            "quorate-simulator");
     private static final String RESOURCES = GROUP + """
               resources:
               - name: db

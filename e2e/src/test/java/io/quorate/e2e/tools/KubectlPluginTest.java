@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.e2e.binaries.Binaries;
+import io.quorate.e2e.fixture.Cli;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
@@ -43,7 +44,32 @@ class KubectlPluginTest {
 
     @Test
     void the_version_is_a_command_and_an_option() {
-        assertThat(quorate(CHECKOUT, "", "version")).isNotBlank().isEqualTo(quorate(CHECKOUT, "", "--version"));
+        assertThat(quorate(CHECKOUT, "/nonexistent", "version")).isNotBlank()
+                .isEqualTo(quorate(CHECKOUT, "", "--version"));
+    }
+
+    @Test
+    void kubectl_completes_commands_groups_and_nodes_and_speeds_up_status(Scene scene) {
+        scene.active(Scene.STATEFUL_SET);
+        scene.awaitRest();
+        var admin = scene.plane().adminKubeconfig();
+        var here = "--namespace=" + scene.namespace();
+
+        assertThat(kubectl(CHECKOUT, admin.toString(), "__complete", "quorate", "s"))
+                .startsWith("simulate\nstatus\n:4");
+        assertThat(kubectl(CHECKOUT, admin.toString(), "__complete", "quorate", "explain", here, ""))
+                .startsWith("db\n:4");
+        assertThat(kubectl(CHECKOUT, admin.toString(), "__complete", "quorate", "move", here, "db", "--to", ""))
+                .contains(scene.node(2).name());
+        assertThat(quorate(CHECKOUT, admin.toString(), "status", here, "-o", "json"))
+                .isEqualTo(Cli.run(admin, "status -o json " + here).out());
+    }
+
+    @Test
+    void a_missing_kubeconfig_is_named() {
+        assertThatExceptionOfType(CommandFailed.class)
+                .isThrownBy(() -> quorate(CHECKOUT, "/nonexistent", "explain", "db"))
+                .satisfies(e -> assertThat(e.stderr()).hasLineCount(1).startsWith("No cluster is configured"));
     }
 
     @Test
@@ -157,9 +183,15 @@ class KubectlPluginTest {
     }
 
     private static String quorate(Path checkout, String kubeconfig, String... arguments) {
-        var kubectl = Binaries.ready(System.out::println).kubectl().toString();
-        return Command.run(Stream.concat(Stream.of(kubectl, "quorate"), Stream.of(arguments)).toList(),
-                Map.of("PATH", checkout.resolve("bin") + ":" + System.getenv("PATH"), "JAVA_HOME",
+        return kubectl(checkout, kubeconfig,
+                Stream.concat(Stream.of("quorate"), Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    private static String kubectl(Path checkout, String kubeconfig, String... arguments) {
+        var kubectl = Binaries.ready(System.out::println).kubectl();
+        return Command.run(Stream.concat(Stream.of(kubectl.toString()), Stream.of(arguments)).toList(),
+                Map.of("PATH", checkout.resolve("bin") + ":" + kubectl.getParent() + ":" + System.getenv("PATH"),
+                        "JAVA_HOME",
                         System.getProperty("java.home"), "KUBECONFIG", kubeconfig));
     }
 }

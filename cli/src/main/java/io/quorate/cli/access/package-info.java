@@ -1,0 +1,2 @@
+/** Reads from the cluster with the user's credentials, and explains what goes wrong. */
+package io.quorate.cli.access;

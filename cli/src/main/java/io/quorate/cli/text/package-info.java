@@ -1,0 +1,2 @@
+/** Formats the model for a terminal or a pipe. */
+package io.quorate.cli.text;
