@@ -259,7 +259,8 @@ final class SimulatedAgent {
         var own = participant(assignment.groupUid());
         var holder = own.holder().filter(h -> !h.released());
         var active = holder.filter(_ -> !assignment.withdrawn());
-        var epoch = assignment.config().map(VotingConfig::epoch).orElse(0L);
+        var epoch = assignment.config().filter(_ -> !own.hasInheritedPermanentVotes()).map(VotingConfig::epoch)
+                .orElse(0L);
         return new SyncRequest.GroupState(assignment.groupUid(), assignment.name(),
                 assignment.latestEpoch(own.holder(), own.voter().vote().epoch()),
                 active.map(h -> VotingConfigJson.of(h.config())).orElse(null),

@@ -214,7 +214,9 @@ public final class OperatorClient implements AutoCloseable {
         var lastHolder = voting.leaseHolder(groupUid);
         var unreleased = lastHolder.filter(h -> !h.released());
         var enforced = unreleased.filter(_ -> !assignment.withdrawn());
-        var epoch = assignment.config().map(VotingConfig::epoch).orElse(0L);
+        // Pods that are reported as unguarded make the operator start a new epoch, which ends permanent votes.
+        var epoch = assignment.config().filter(_ -> !voting.hasInheritedPermanentVotes(groupUid))
+                .map(VotingConfig::epoch).orElse(0L);
         return new SyncRequest.GroupState(groupUid, assignment.name(),
                 assignment.latestEpoch(lastHolder, voting.lastVotedEpoch(groupUid)),
                 enforced.map(h -> VotingConfigJson.of(h.config())).orElse(null),

@@ -154,6 +154,11 @@ public final class VotingService implements AutoCloseable {
         return voter(groupUid).participant().hasPermanentLease();
     }
 
+    /** See {@link VotingParticipant#hasInheritedPermanentVotes}. */
+    public boolean hasInheritedPermanentVotes(String groupUid) {
+        return voter(groupUid).participant().hasInheritedPermanentVotes();
+    }
+
     /** Returns whether any node holds an expiring vote of this node, and so may still request a permanent one. */
     public boolean hasExpiringGrant() {
         return voters.values().stream().anyMatch(v -> v.participant().hasExpiringGrant(uptime.get()));

@@ -2,9 +2,11 @@ package io.quorate.core.owners;
 
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Lists;
+import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.state.Agents;
 import io.quorate.core.state.GroupState;
 import io.quorate.core.state.NodeHealth;
+import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.PoolNodes.PoolNode;
 import io.quorate.core.state.Recorded;
 import java.nio.charset.StandardCharsets;
@@ -58,9 +60,16 @@ public final class OwnerCandidates {
     }
 
     private static boolean isAvailable(GroupState state, String node) {
-        return !facts(state, node).leaving() && Succession.unfit(state, state.node(node)).isEmpty()
+        return !facts(state, node).leaving()
+                && Succession.unfit(state, state.node(node)).filter(unfit -> !isOutdatedFence(unfit, state.node(node)))
+                        .isEmpty()
                 && (facts(state, node).agent() == Agents.Presence.CONNECTED
                         || !state.surroundings().testimony().podHasAgentVolume());
+    }
+
+    /** Only the groups that list a node update its record, so that of a former owner may still name a fence that has failed or is gone. */
+    private static boolean isOutdatedFence(Unfit unfit, ObservedNode node) {
+        return unfit.why() == ReleaseReason.Fenced && node.fencedNow().isEmpty();
     }
 
     static boolean runsWorkload(GroupState state, String node) {

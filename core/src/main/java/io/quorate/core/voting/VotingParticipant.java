@@ -88,6 +88,15 @@ public record VotingParticipant(Voter voter, Optional<LeaseHolder> holder, long 
         return holder.filter(h -> !h.released() && h.config().isMajority(permanentVoters)).isPresent();
     }
 
+    /**
+     * Returns whether an earlier agent on this node asked for permanent votes in the holder's epoch. The epoch may then be impossible
+     * to seal, although a reboot has deleted the permits that showed it.
+     */
+    public boolean hasInheritedPermanentVotes() {
+        return firstPermanentRequest.isEmpty() && voter.vote().isPermanent()
+                && holder.filter(h -> !h.released() && h.config().epoch() == voter.vote().epoch()).isPresent();
+    }
+
     /** Records that a request was sent to all voters. */
     public VotingParticipant recordRequest(long number, Duration now) {
         return withHolder(holder.map(h -> h.recordRequest(number, now)));
