@@ -115,6 +115,12 @@ final class PlanCheck {
                         o -> o.owner() == OwnerIs.UNKNOWN), "6: no earlier owner to wait for, and not active");
                 return;
             }
+            if (plan.report().condition("Active").reason().equals("StartLoop")) {
+                // Time stands still here, so the delay after a misplaced pod does not end.
+                holds(before.instances().stream().anyMatch(i -> i.epoch() == before.epoch() && !before.rightful(i)),
+                        "6: the start is delayed, and no pod was misplaced");
+                return;
+            }
             holds(active && world.running.size() == 1, "6: quorum, evidence and an owner, and not active");
             holds(at.filter(o -> o.owner() != OwnerIs.CORDONED || o.instance() == InstanceIs.RUNNING).isPresent(),
                     "a cordoned owner became active");

@@ -2,6 +2,7 @@ package io.quorate.simulation;
 
 import io.quorate.core.report.Report;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -27,6 +28,9 @@ final class FailoverPromise {
         var promises = new TreeMap<String, Report>();
         world.server.groups.keySet().stream()
                 .filter(g -> operator.report(g).condition("ReadyToFailOver").answer() == Report.Answer.TRUE)
+                // A group with a long grace period may still count a node that is off.
+                .filter(g -> operator.report(g).owners().stream()
+                        .noneMatch(o -> o.counted() && !world.machines.get(o.node()).powered))
                 .forEach(g -> promises.put(g, operator.report(g)));
         if (promises.isEmpty()) {
             return;
@@ -38,9 +42,15 @@ final class FailoverPromise {
         world.power.makeReliable();
         world.machines.get(node).power(false);
         var pending = new TreeSet<>(promises.keySet());
+        var bystanders = new TreeMap<String, String>();
+        world.server.groups.keySet().forEach(
+                g -> operator.report(g).activeNode().filter(n -> !n.equals(node)).ifPresent(n -> bystanders.put(g, n)));
         for (var left = ROUNDS; left > 0 && !pending.isEmpty(); left--) {
             round.run();
             world.tell(world::words);
+            // A group that fails back from another node just now can take the capacity that a promise counted on.
+            bystanders.forEach((g, was) -> operator.report(g).activeNode().filter(n -> !n.equals(was))
+                    .ifPresent(n -> pending.removeIf(group -> promises.get(group).nextNode().equals(Optional.of(n)))));
             pending.removeIf(group -> hasStartedElsewhere(group, node, promises.get(group)));
         }
         Judge.hold(pending.isEmpty(),

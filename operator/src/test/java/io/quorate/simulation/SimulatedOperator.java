@@ -231,7 +231,7 @@ final class SimulatedOperator {
             return false;
         }
         var plan = decided.get().plan();
-        world.suspension.judge(plan, decided.get().observation(), w.look);
+        world.suspension.judge(plan, decided.get().observation(), w.look, !w.skipped.equals(FailedSteps.NONE));
         if (decided.get().observation().state().recorded() instanceof Recorded.Present(var record, var _)) {
             book.ifPresent(b -> b.updateGroup(decided.get().observation().state().declared(), record));
         }

@@ -27,11 +27,15 @@ final class Suspension {
                 .anyMatch(i -> seen.state().pod(i.podUid()).filter(ObservedPod::deleted).isPresent());
     }
 
-    /** What an operator says of a group after a look. */
-    void judge(Plan plan, Observation seen, Look look) {
+    /**
+     * What an operator says of a group after a look.
+     *
+     * @param skipsSteps whether the plan leaves out a step that has just failed, and that the next reconciliation retries
+     */
+    void judge(Plan plan, Observation seen, Look look, boolean skipsSteps) {
         said(plan.report(), look);
         var spec = seen.group().getSpec();
-        if (plan.steps().isEmpty() && plan.report().condition("Quorate").answer() == Answer.FALSE
+        if (plan.steps().isEmpty() && !skipsSteps && plan.report().condition("Quorate").answer() == Answer.FALSE
                 && spec.quorum().onLoss() == OnLoss.Suspend && spec.run() != RunPolicy.Paused
                 && !Groups.deleting(seen.group()) && !UNTOUCHED.contains(plan.report().condition("Stalled").reason())) {
             stopping(seen, look);
