@@ -211,7 +211,7 @@ public final class AgentRegistry implements Agents {
                 Objects.requireNonNullElse(request.error(), ""), Optional.ofNullable(request.withoutPairKeys()));
         var before = agents.put(node, agentState);
         if (before != null) {
-            trackNewVotes(before, request);
+            trackNewVotes(node, before, request);
         }
         isolations.recordSync(node);
         if (before == null || !before.yieldsSameAssignments(agentState)) {
@@ -229,11 +229,11 @@ public final class AgentRegistry implements Agents {
                 .filter(this::hasNewObservations).map(TrackedGroup::declared).toList();
     }
 
-    private void trackNewVotes(AgentState before, SyncRequest request) {
+    private void trackNewVotes(String voter, AgentState before, SyncRequest request) {
         for (var group : request.groups()) {
             var previous = Optional.ofNullable(before.groups().get(group.uid())).map(SyncRequest.GroupState::votedFor);
             if (agents.containsKey(group.votedFor()) && !previous.orElse("").equals(group.votedFor())) {
-                isolations.recordNewVote(group.votedFor(), group.uid());
+                isolations.recordNewVote(group.votedFor(), group.uid(), voter);
             }
         }
     }
@@ -401,7 +401,9 @@ public final class AgentRegistry implements Agents {
         if (agentState == null) {
             return connectivity.isStartupOver();
         }
-        var hadVotes = isolations.hasUnreportedVotes(active, uid)
+        // A first vote counts once it has expired. Until then, the other votes may be free because they are yet to be cast.
+        var hadVotes = Lists.any(voting.voters(), v -> isolations.hasUnreportedVote(active, uid, v.node())
+                && reports(uid, v, SyncRequest.GroupState::hasFreeVote))
                 || Optional.ofNullable(agentState.groups().get(uid)).filter(state -> holdsLease(state, voting))
                         .isPresent();
         return hadVotes && voting.isSealQuorum(v -> reports(uid, v, SyncRequest.GroupState::hasFreeVote)

@@ -24,8 +24,8 @@ final class IsolationTracker {
 
     private final Supplier<Duration> clock;
     private final Map<String, Isolation> isolationsByNode = new HashMap<>();
-    /** By node, the UIDs of the groups in which another node has begun to vote for it. */
-    private final Map<String, Set<String>> unreportedVotes = new HashMap<>();
+    /** By node and then by group UID, the nodes that have begun to vote for it. */
+    private final Map<String, Map<String, Set<String>>> unreportedVotes = new HashMap<>();
 
     IsolationTracker(Supplier<Duration> clock) { this.clock = clock; }
 
@@ -34,13 +34,14 @@ final class IsolationTracker {
         unreportedVotes.remove(node);
     }
 
-    void recordNewVote(String holder, String uid) {
-        unreportedVotes.computeIfAbsent(holder, _ -> new HashSet<>()).add(uid);
+    void recordNewVote(String holder, String uid, String voter) {
+        unreportedVotes.computeIfAbsent(holder, _ -> new HashMap<>()).computeIfAbsent(uid, _ -> new HashSet<>())
+                .add(voter);
     }
 
     /** A node can be lost between its first votes and its next sync. */
-    boolean hasUnreportedVotes(String holder, String uid) {
-        return unreportedVotes.getOrDefault(holder, Set.of()).contains(uid);
+    boolean hasUnreportedVote(String holder, String uid, String voter) {
+        return unreportedVotes.getOrDefault(holder, Map.of()).getOrDefault(uid, Set.of()).contains(voter);
     }
 
     void recordIsolation(String node, String uid) {
@@ -55,6 +56,6 @@ final class IsolationTracker {
 
     void forget(String uid) {
         isolationsByNode.values().forEach(isolation -> isolation.groups().remove(uid));
-        unreportedVotes.values().forEach(uids -> uids.remove(uid));
+        unreportedVotes.values().forEach(byGroup -> byGroup.remove(uid));
     }
 }

@@ -59,6 +59,26 @@ class FirstVotesTest {
         assertThat(isolatedNodes()).isEmpty();
     }
 
+    @Test
+    void node_is_not_isolated_while_only_the_first_of_four_other_voters_has_voted() {
+        var five = Given
+                .of(AssignmentPlannerTest.RUNNING.replace("w1, w2, w3", "w1, w2, w3, w4, w5") + "  votes: [db-0]");
+        var ofFive = ((Recorded.Present) five.recorded()).record();
+        var config = ofFive.mandate().flatMap(VotingRecord::config).orElseThrow();
+        assertThat(config.voters()).hasSize(5);
+        registry.updateGroup(five.declared(), ofFive);
+        sync(5, null, "");
+        sync(1, VotingConfigJson.of(config), "");
+        othersVoteFor("");
+        sync(4, null, "");
+
+        sync(5, null, "w1");
+        assertThat(registry.observations(uid, ofFive).isolatedNodes()).isEmpty();
+
+        sync(5, null, "");
+        assertThat(registry.observations(uid, ofFive).isolatedNodes()).containsExactly("w1");
+    }
+
     private void holderReportsNoLease() {
         sync(1, VotingConfigJson.of(record.mandate().flatMap(VotingRecord::config).orElseThrow()), "");
     }
