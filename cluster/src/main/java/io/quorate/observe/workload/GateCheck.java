@@ -1,6 +1,7 @@
 package io.quorate.observe.workload;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
@@ -122,7 +123,10 @@ public final class GateCheck {
                 throw e;
             }
             // Another rule's rejection says nothing about the gate. Quotas come last, though, so the chart's policy would have answered.
-            var known = (seen || pods.stream().anyMatch(PodReading::gated)) && !QUOTA.matcher(e.getMessage()).find();
+            // A pod that has passed the gate is a weaker sign. It counts only against policies, which may answer before the chart's.
+            var passed = !e.getMessage().contains("admission webhook") && pods.stream().anyMatch(HeldRollout::wasGated);
+            var known = (seen || passed || pods.stream().anyMatch(PodReading::gated))
+                    && !QUOTA.matcher(e.getMessage()).find();
             return known || failed(e) && e.getMessage().contains(WEBHOOK)
                     ? Optional.empty()
                     : Optional.of("cannot verify that new pods in namespace " + namespace + " get the scheduling gate "
@@ -160,10 +164,13 @@ public final class GateCheck {
     private static Pod probeLike(Pod pod) {
         var annotations = new HashMap<>(Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of()));
         annotations.keySet().removeAll(List.of(Names.EPOCH, Names.GROUP_UID, Names.RECORD_UID));
+        // Some policies forbid pods without a controller. Blocking the owner's deletion would need a further permission.
+        var owners = pod.getMetadata().getOwnerReferences().stream()
+                .map(owner -> new OwnerReferenceBuilder(owner).withBlockOwnerDeletion(null).build()).toList();
         var probe = new Pod();
         probe.setMetadata(new ObjectMetaBuilder().withNamespace(pod.getMetadata().getNamespace()).withName(PROBE)
                 .addToLabels(pod.getMetadata().getLabels()).addToLabels(Names.GROUP_LABEL, PROBE)
-                .withAnnotations(annotations).build());
+                .withAnnotations(annotations).withOwnerReferences(owners).build());
         probe.setSpec(new PodSpecBuilder(pod.getSpec()).withNodeName(null).withSchedulingGates(List.of())
                 .withEphemeralContainers(List.of()).build());
         return probe;

@@ -72,7 +72,7 @@ final class HeldRollout {
      * Returns whether the pod is or was gated. When the operator removes the gate, it pins the pod to a node name with an
      * affinity.
      */
-    private static boolean wasGated(Pod pod) {
+    static boolean wasGated(Pod pod) {
         return PodReading.gated(pod) || Optional.ofNullable(pod.getSpec().getAffinity()).map(Affinity::getNodeAffinity)
                 .map(NodeAffinity::getRequiredDuringSchedulingIgnoredDuringExecution).stream()
                 .flatMap(s -> s.getNodeSelectorTerms().stream()).flatMap(t -> t.getMatchFields().stream())

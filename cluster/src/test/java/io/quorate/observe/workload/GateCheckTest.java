@@ -169,12 +169,27 @@ class GateCheckTest {
                         return refusal(422, REGISTRY).get();
                     }
                     assertThat(probe.getMetadata().getAnnotations()).containsOnlyKeys("team");
+                    assertThat(probe.getMetadata().getOwnerReferences()).singleElement()
+                            .matches(owner -> owner.getName().equals("db") && owner.getBlockOwnerDeletion() == null);
                     return gateInstalled ? refusal(422, OURS).get() : probe;
                 });
 
         assertThat(new GateCheck(server, now::get).missing("shop", List.of(ownPod("[{name: quorate.io/quorum}]")))
                 .isPresent())
                 .isEqualTo(missing);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ValidatingAdmissionPolicy registry denied request, false",
+            "admission webhook registry denied the request, true"})
+    void a_pod_that_has_passed_the_gate_shows_it_if_a_policy_rejects_both_probes(String rejection, boolean missing) {
+        answers.add(refusal(422, rejection));
+        answers.add(refusal(422, rejection));
+        var pinned = ownPod(
+                "[], affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms:"
+                        + " [{matchFields: [{key: metadata.name, operator: In, values: [w1]}]}]}}}");
+
+        assertThat(gates.missing("shop", List.of(pinned)).isPresent()).isEqualTo(missing);
     }
 
     @ParameterizedTest
@@ -199,7 +214,11 @@ class GateCheckTest {
 
     private static Pod ownPod(String gates) {
         return Manifests.read("""
-                metadata: {name: db-0, namespace: shop, annotations: {team: a, quorate.io/record-uid: r}}
+                metadata:
+                  name: db-0
+                  namespace: shop
+                  annotations: {team: a, quorate.io/record-uid: r}
+                  ownerReferences: [{kind: StatefulSet, name: db, controller: true, blockOwnerDeletion: true}]
                 spec: {containers: [{name: db, image: registry.example/db}], schedulingGates: %s}
                 """.formatted(gates), Pod.class);
     }
