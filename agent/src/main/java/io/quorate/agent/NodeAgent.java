@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +27,7 @@ final class NodeAgent implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
     private static final Duration PERMIT_RENEWAL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration VOTE_RETRY_INTERVAL = Duration.ofMillis(200);
     private static final Duration SHUTDOWN_POLL_INTERVAL = Duration.ofMillis(500);
 
     private final AssignmentStore assignments;
@@ -34,6 +36,7 @@ final class NodeAgent implements AutoCloseable {
     private final CsiNodeServer csiServer;
     private final Kubelet kubelet;
     private final Optional<OperatorClient> operator;
+    private final AtomicBoolean retryScheduled = new AtomicBoolean();
     /** One thread per periodic task, so that a task that waits for the disk does not delay the others. */
     private final ScheduledExecutorService scheduler = Executors.newScheduledThreadPool(3,
             Thread.ofPlatform().daemon().name("scheduler-", 0).factory());
@@ -85,6 +88,17 @@ final class NodeAgent implements AutoCloseable {
     private void runRound() {
         applyAssignments();
         voting.runRound();
+        scheduleVoteRetry();
+    }
+
+    private void scheduleVoteRetry() {
+        if (voting.lacksVotes() && !scheduler.isShutdown() && retryScheduled.compareAndSet(false, true)) {
+            var _ = scheduler.schedule(loggingFailures("request missing votes", () -> {
+                retryScheduled.set(false);
+                voting.requestMissingVotes();
+                scheduleVoteRetry();
+            }), VOTE_RETRY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        }
     }
 
     private synchronized void applyAssignments() {

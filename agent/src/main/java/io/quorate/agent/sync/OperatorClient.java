@@ -44,13 +44,7 @@ public final class OperatorClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OperatorClient.class);
     /** The operator completes a long poll after at most 20 s. */
     private static final Duration LONG_POLL_TIMEOUT = Duration.ofSeconds(25);
-    /** Short, because the address of a leader whose node has failed does not respond, and the Service may still route to it. */
-    private static final Duration INITIAL_CONNECT_TIMEOUT = Duration.ofSeconds(1);
-    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
-    /** How often a pending long poll checks whether the state that it reported is outdated. */
-    private static final Duration STATE_POLL_INTERVAL = Duration.ofMillis(500);
-
-    private static final Duration MIN_POLL_DURATION = Duration.ofMillis(50);
+    private static final Duration MIN_POLL_DURATION = Duration.ofMillis(20);
 
     private final OperatorEndpoints endpoints;
     private final Path tokenFile;
@@ -59,10 +53,12 @@ public final class OperatorClient implements AutoCloseable {
     private final PodSupervisor pods;
     private final AssignmentStore assignments;
     private final Runnable onSync;
+    private final SyncPace pace = new SyncPace(BootClock::uptime);
     private final Thread thread;
     /** The version of the last response that was persisted. */
     private String knownVersion = "";
     private int consecutiveFailures;
+    private Set<SyncRequest.GroupState> lastGroups = Set.of();
     /** Why the last response could not be parsed or persisted, or "". The next request reports it. */
     private String responseError = "";
     /** Keeps the same error from being logged every second. */
@@ -90,12 +86,15 @@ public final class OperatorClient implements AutoCloseable {
         try {
             while (!Thread.interrupted()) {
                 var startedAt = BootClock.uptime();
-                try (var client = OperatorTls.client(caBundle, connectTimeout())) {
+                // The short timeout serves only to find the leader. It would be too tight for a client that is kept.
+                var isSearch = consecutiveFailures > 0 && pace.beginQuickAttempt();
+                try (var client = OperatorTls.client(caBundle, pace.connectTimeout(isSearch, consecutiveFailures))) {
                     try {
-                        while (!Thread.interrupted()) {
+                        do {
                             longPoll(client);
                             lastLoggedError = "";
-                        }
+                        } while (!isSearch && !Thread.currentThread().isInterrupted());
+                        continue;
                     } finally {
                         // close() alone would block on a cancelled request that is still waiting for a dead replica.
                         client.shutdownNow();
@@ -112,7 +111,7 @@ public final class OperatorClient implements AutoCloseable {
                     }
                 }
                 // The time that the failed attempt took counts towards the retry interval.
-                var delay = RETRY_INTERVAL.plus(startedAt).minus(BootClock.uptime());
+                var delay = pace.retryInterval().plus(startedAt).minus(BootClock.uptime());
                 if (delay.isPositive()) {
                     Thread.sleep(delay);
                 }
@@ -120,11 +119,6 @@ public final class OperatorClient implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    /** Grows to 8 s with repeated failures: a TLS handshake is slow when all processes start at once, as after a power failure. */
-    private Duration connectTimeout() {
-        return INITIAL_CONNECT_TIMEOUT.multipliedBy(1 + Math.min(consecutiveFailures / 4, 7));
     }
 
     private void longPoll(HttpClient client) throws IOException, InterruptedException {
@@ -136,7 +130,7 @@ public final class OperatorClient implements AutoCloseable {
         var response = client.sendAsync(request, BodyHandlers.ofString());
         // The minimum keeps a series of immediate responses from using a whole CPU.
         Thread.sleep(MIN_POLL_DURATION);
-        while (!completesWithin(response, STATE_POLL_INTERVAL)) {
+        while (!completesWithin(response, pace.stateCheckInterval())) {
             // Restart the poll to report a change at once. Also restart it when a peer stops renewing its lease: the operator may have
             // been running on that peer's node, and then no response will come.
             if (!currentState().equals(reported) || !overdue.containsAll(voting.groupsWithOverdueHolder())) {
@@ -199,13 +193,22 @@ public final class OperatorClient implements AutoCloseable {
     private SyncRequest currentState() {
         var started = pods.startedPods();
         var now = BootClock.uptime();
+        var groups = voting.assignments().stream()
+                .map(a -> groupState(a, started.getOrDefault(a.groupUid(), List.of()), now)).toList();
+        trackActivity(Set.copyOf(groups));
         return new SyncRequest(voting.self().number(), voting.address().getAddress().getHostAddress(),
-                voting.address().getPort(), knownVersion, voting.assignments().stream()
-                        .map(a -> groupState(a, started.getOrDefault(a.groupUid(), List.of()), now)).toList(),
+                voting.address().getPort(), knownVersion, groups,
                 Optional.of(responseError).filter(e -> !e.isEmpty()).or(voting::problem).or(pods::problem)
                         .orElse(null),
                 voting.assignments().stream().filter(a -> a.pairKeys().size() < a.peers().size() - 1)
                         .map(Assignment::groupUid).collect(Collectors.toSet()));
+    }
+
+    private void trackActivity(Set<SyncRequest.GroupState> groups) {
+        if (!groups.equals(lastGroups) || voting.hasLapsingVotes()) {
+            pace.onActivity();
+        }
+        lastGroups = groups;
     }
 
     private SyncRequest.GroupState groupState(Assignment assignment, List<PodSupervisor.StartedPod> started,

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Exchanges votes over UDP with the agents of the other owners of this node's groups. It needs neither the API server nor the operator.
- * There are no retransmissions: each round repeats all requests, so a lost packet or a failed write costs one round.
+ * Nothing is acknowledged: each round repeats all requests, and {@link #requestMissingVotes} repeats the urgent ones in between.
  *
  * <p>
  * Replay protection: each packet carries the sender's nonce and echoes the receiver's. A request that echoes neither the current nor the
@@ -175,6 +175,16 @@ public final class VotingService implements AutoCloseable {
                 .map(Map.Entry::getKey).collect(Collectors.toSet());
     }
 
+    /** Returns whether a vote that this node has given, or a lease that it holds, is no longer renewed and will soon expire. */
+    public boolean hasLapsingVotes() {
+        var now = uptime.get();
+        return voters.values().stream().map(GroupVoter::participant)
+                .anyMatch(p -> p.hasExpiringGrant(now) && p.voter().isRenewalOverdue(now)
+                        || p.holder().filter(
+                                h -> h.lacksVotes(now) && now.compareTo(h.expiresAt()) < 0 && !p.hasPermanentLease())
+                                .isPresent());
+    }
+
     public long lastVotedEpoch(String groupUid) {
         return voter(groupUid).participant().voter().vote().epoch();
     }
@@ -216,6 +226,7 @@ public final class VotingService implements AutoCloseable {
                 try {
                     voter(groupUid).releaseLease(epoch);
                     announceReleaseUntil.put(groupUid, uptime.get().plus(holder.get().config().timing().lock()));
+                    sendToPeers(assignment(groupUid).stream().toList(), this::nextMessage, _ -> true);
                 } catch (IOException e) {
                     LOG.error(
                             "Cannot persist the lease release of group {}; retrying, and its next owner may have to wait for"
@@ -234,6 +245,21 @@ public final class VotingService implements AutoCloseable {
     public void runRound() {
         announceReleaseUntil.values().removeIf(deadline -> uptime.get().compareTo(deadline) >= 0);
         sendToPeers(assignments.values(), this::nextMessage, _ -> true);
+    }
+
+    /** Returns whether a group that is assigned to run here has no votes yet, or has missed their renewal. */
+    public boolean lacksVotes() {
+        return assignments.values().stream().anyMatch(this::lacksVotes);
+    }
+
+    private boolean lacksVotes(Assignment assignment) {
+        return assignment.config().isPresent() && !assignment.withdrawn()
+                && leaseHolder(assignment.groupUid()).filter(holder -> holder.lacksVotes(uptime.get())).isPresent();
+    }
+
+    /** Sends a request for each group that lacks votes, so that it gets them as soon as the voters are reachable and free. */
+    public void requestMissingVotes() {
+        sendToPeers(assignments.values().stream().filter(this::lacksVotes).toList(), this::nextMessage, _ -> true);
     }
 
     /** Tells the peers to accept the groups' keys from this node again, if the successor is an agent without pair keys. */

@@ -105,6 +105,36 @@ class VotingServiceTest {
     }
 
     @Test
+    void missing_votes_are_requested_between_rounds() throws IOException {
+        var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (var active = new VotingService(VoterStateStore.open(dir.resolve("w1"), "w1"), now::get, loopback);
+                var peer1 = new VotingService(VoterStateStore.open(dir.resolve("w2"), "w2"), now::get, loopback);
+                var peer2 = new VotingService(VoterStateStore.open(dir.resolve("w3"), "w3"), now::get, loopback)) {
+            var all = List.of(active, peer1, peer2);
+            var peers = all.stream().collect(Collectors.toMap(VotingService::self, VotingService::address));
+            var config = new VotingConfig(1, List.copyOf(peers.keySet()), LeaseTiming.of(Duration.ofSeconds(8)));
+            for (var service : all) {
+                service.assign(new Assignment(GROUP, NAME, KEY, peers, 1,
+                        Optional.of(config).filter(_ -> service == active), false, 0,
+                        Map.of(), Set.of()));
+            }
+            assertThat(all).filteredOn(VotingService::lacksVotes).containsExactly(active);
+
+            active.requestMissingVotes();
+            Awaitility.await().until(() -> !active.lacksVotes() && peer1.votedFor(GROUP).isPresent());
+
+            now.set(now.get().plusSeconds(1));
+            assertThat(active.lacksVotes()).isFalse();
+            now.set(now.get().plusSeconds(1));
+            assertThat(active.lacksVotes()).isTrue();
+            assertThat(active.hasLapsingVotes()).isTrue();
+            assertThat(peer1.hasLapsingVotes()).isFalse();
+            now.set(now.get().plusSeconds(2));
+            assertThat(peer1.hasLapsingVotes()).isTrue();
+        }
+    }
+
+    @Test
     void a_free_vote_is_sealed_on_request() throws IOException {
         var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var service = new VotingService(VoterStateStore.open(dir, "w1"), now::get, loopback)) {

@@ -33,6 +33,9 @@ public record LeaseHolder(VotingConfig config, boolean released, Map<Long, Durat
     /** A peer counts as reachable for this long after its last response: three rounds of one second. */
     static final Duration REACHABILITY_WINDOW = Duration.ofSeconds(3);
 
+    /** One round, and time for its responses. */
+    private static final Duration RENEWAL_DUE = Duration.ofMillis(1500);
+
     public LeaseHolder {
         pendingRequests = Map.copyOf(pendingRequests);
         grants = Map.copyOf(grants);
@@ -128,6 +131,13 @@ public record LeaseHolder(VotingConfig config, boolean released, Map<Long, Durat
                         granted ? putLatest(grants, voter, requestedAt, Comparator.naturalOrder()) : grants,
                         putLatest(lastResponses, voter, new LastResponse(requestedAt, highestEpoch),
                                 Comparator.comparing(LastResponse::requestedAt)));
+    }
+
+    /** Returns whether the holder has had no votes from a majority yet, or has missed their last renewal. */
+    public boolean lacksVotes(Duration now) {
+        var expiry = expiresAt();
+        return !released
+                && (expiry.isZero() || now.compareTo(expiry.minus(config.timing().hold()).plus(RENEWAL_DUE)) > 0);
     }
 
     /** Returns the time until which the votes of a majority count, or zero if no majority has voted. */

@@ -1,0 +1,41 @@
+package io.quorate.agent.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class SyncPaceTest {
+
+    private Duration now = Duration.ofHours(1);
+    private final SyncPace pace = new SyncPace(() -> now);
+
+    @Test
+    void intervals_are_short_only_for_a_while_after_activity() {
+        var idleCheck = pace.stateCheckInterval();
+        var idleRetry = pace.retryInterval();
+
+        pace.onActivity();
+        assertThat(pace.stateCheckInterval()).isLessThan(idleCheck);
+        assertThat(pace.retryInterval()).isLessThan(idleRetry);
+
+        now = now.plusSeconds(3);
+        assertThat(pace.stateCheckInterval()).isEqualTo(idleCheck);
+        assertThat(pace.retryInterval()).isEqualTo(idleRetry);
+    }
+
+    @Test
+    void not_every_urgent_attempt_is_quick() {
+        pace.onActivity();
+
+        assertThat(Stream.generate(pace::beginQuickAttempt).limit(3)).containsExactly(true, true, false);
+    }
+
+    @Test
+    void the_connect_timeout_grows_with_failures_up_to_a_limit() {
+        assertThat(pace.connectTimeout(true, 1)).isLessThan(pace.connectTimeout(false, 1))
+                .isLessThan(pace.connectTimeout(true, 4));
+        assertThat(pace.connectTimeout(false, 1000)).hasSeconds(8);
+    }
+}
