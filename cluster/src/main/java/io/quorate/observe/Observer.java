@@ -139,6 +139,10 @@ public final class Observer {
         var seeker = optional.orElse(() -> rooms.of(declared, forecast.pods()), () -> rooms.of(declared, List.of()));
         var uids = Stream.concat(pods.stream().map(p -> p.getMetadata().getUid()),
                 record.instances().stream().map(Instance::podUid)).collect(Collectors.toSet());
+        // A seal can come before a heartbeat is overdue. Only a read shows that the kubelet has not outlived the votes.
+        record.unsettled(i -> record.held().isEmpty() && record.guards(i)).stream().map(Instance::node).distinct()
+                .filter(node -> heartbeats.isUnreadSince(node, api.liveReadsSince()))
+                .forEach(node -> readLease(api, node));
         for (var node : relevant(group, declared, record, own.observed())) {
             seen.sights.put(node, node(api, node, Fences.of(node, fences, uids), methods, seen, seeker, optional));
         }
@@ -272,8 +276,7 @@ public final class Observer {
             Seen seen,
             RoomReading.Seeker seeker, OptionalReads optional) {
         if (heartbeats.due(name, api.liveReadsSince())) {
-            var asked = heartbeats.asking();
-            api.nodeLease(name).ifPresentOrElse(l -> heartbeats.read(l, asked), () -> heartbeats.missing(name, asked));
+            readLease(api, name);
         }
         var found = api.node(name);
         found.ifPresent(n -> seen.nodes.put(name, n));
@@ -282,6 +285,11 @@ public final class Observer {
                 .orElse(ObservedNode.Room.AMPLE);
         return Nodes.of(name, found, heartbeats, api.observedSince(), fences, methods, remediations.apply(name), record,
                 room);
+    }
+
+    private void readLease(CachingApi api, String name) {
+        var asked = heartbeats.asking();
+        api.nodeLease(name).ifPresentOrElse(l -> heartbeats.read(l, asked), () -> heartbeats.missing(name, asked));
     }
 
     private Optional<NodeRecord> record(Api api, String node, Seen seen) {

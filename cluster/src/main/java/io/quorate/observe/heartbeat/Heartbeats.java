@@ -154,6 +154,12 @@ public final class Heartbeats {
                 && (beat.readAt() - since < 0 || quiet >= counts && beat.readAt() - beat.seenAt() < counts);
     }
 
+    /** Returns whether the node's Lease has been neither read nor renewed since a time. */
+    public synchronized boolean isUnreadSince(String node, long since) {
+        var beat = beats.get(node);
+        return beat == null || beat.readAt() - since < 0;
+    }
+
     /** The Lease, read from the API server; what is asked for is never older than the question. */
     public synchronized void read(Lease lease, long askedAt) {
         var node = lease.getMetadata().getName();

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
+import io.quorate.port.objects.CompactObjects;
 import io.quorate.port.objects.Unreadable;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.client.WebClientOptions;
@@ -18,7 +19,7 @@ public final class Connection {
     private static final Duration SILENCE = Duration.ofMinutes(3);
     /** For all clients: what it learns of the many classes costs more than most of what is read. */
     private static final KubernetesSerialization READER = new KubernetesSerialization(
-            new ObjectMapper().registerModule(Unreadable.module()), true);
+            new ObjectMapper().registerModule(Unreadable.module()).registerModule(CompactObjects.module()), true);
 
     static {
         // The JDK warns of the other way in which Netty would take memory.
