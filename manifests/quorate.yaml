@@ -2891,7 +2891,9 @@ spec:
       - name: operator
         env:
         - name: JAVA_TOOL_OPTIONS # exit when out of memory: otherwise a thread could die and leave its groups unmanaged
-          value: -XX:MaxRAMPercentage=60 -XX:+UseSerialGC -XX:+UseStringDeduplication -XX:TieredStopAtLevel=1 -XX:+ExitOnOutOfMemoryError
+          value: >-
+            -XX:+ExitOnOutOfMemoryError -XX:MaxRAMPercentage=60 -XX:+UseSerialGC -XX:TieredStopAtLevel=1
+            -XX:MaxNewSize=20m -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 -Dio.netty.allocator.numDirectArenas=1
         - name: QUORATE_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
         - name: QUORATE_WATCH_NAMESPACES
@@ -2921,12 +2923,13 @@ spec:
         - name: QUORATE_AGENT_LEAVING
           value: "false"
         - name: QUORATE_AGENT_HOLD
-          value: "8s"
+          value: "6s"
         ports:
         - {name: http, containerPort: 8080}
         - {name: agents, containerPort: 8443}
         - {name: webhook, containerPort: 10250} # cloud firewalls already let API servers reach this port on the nodes
-        lifecycle: {preStop: {sleep: {seconds: 5}}} # keep serving until the API servers have switched to another replica
+        # Meanwhile a leader moves the groups of a drained node, and the API servers switch to another replica's webhook.
+        lifecycle: {preStop: {sleep: {seconds: 5}}}
         livenessProbe:
           httpGet: {path: /healthz, port: http}
           periodSeconds: 10

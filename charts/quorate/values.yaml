@@ -72,7 +72,7 @@ agent:
   # before you disable the agents: the kubelet cannot remove a pod with that volume after the agent is gone.
   leaving: false
   # The longest time that a node keeps running its groups after it has lost contact with the other nodes, from 3s to 30s.
-  hold: 8s
+  hold: 6s
   # The UDP port on which agents vote. Firewalls must allow it between the nodes. 0 means 7412, or 9412 for a new installation on
   # OpenShift, which opens that port by default.
   port: 0

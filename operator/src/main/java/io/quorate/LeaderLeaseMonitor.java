@@ -27,9 +27,7 @@ final class LeaderLeaseMonitor implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderLeaseMonitor.class);
     /** The holder counts as dead after this many consecutive polls found the Lease unchanged. Failed polls do not count. */
-    private static final int MAX_UNCHANGED_POLLS = 7;
-    /** The earliest time after the leader's last renewal at which a standby takes over. */
-    static final Duration TAKEOVER = INTERVAL.multipliedBy(MAX_UNCHANGED_POLLS);
+    private static final int MAX_UNCHANGED_POLLS = 4;
 
     private final Resource<Lease> lease;
     private final String identity;

@@ -66,6 +66,8 @@ public final class QuorateOperator implements AutoCloseable {
     /** Long enough for an API server to be started anew. */
     private static final Duration LATELY = Duration.ofMinutes(2);
 
+    /** After this long without an answer from the API server, a standby has taken over. A single slow probe stays below it. */
+    private static final Duration PROBABLY_REPLACED = Duration.ofSeconds(6);
     private static final Duration LAST_WORDS = Duration.ofSeconds(2);
 
     private final Operator operator;
@@ -224,7 +226,7 @@ public final class QuorateOperator implements AutoCloseable {
      * server, the SDK's elector notices that only after several request timeouts, while the new leader needs the agents at once.
      */
     public Optional<AgentSyncHandler.Leader> agents() {
-        return agents.filter(_ -> leads() && sinceContact().compareTo(LeaderLeaseMonitor.TAKEOVER) < 0)
+        return agents.filter(_ -> leads() && sinceContact().compareTo(PROBABLY_REPLACED) < 0)
                 .map(AgentSyncHandler.Leader.class::cast);
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.config;
 
+import io.quorate.core.voting.LeaseTiming;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ public record AgentSettings(int port, String host, boolean leaving, Duration hol
                 .map(port -> new AgentSettings(Settings.port("QUORATE_AGENT_PORT", port),
                         env.getOrDefault("QUORATE_AGENT_HOST", "quorate-agents." + namespace + ".svc"),
                         env.getOrDefault("QUORATE_AGENT_LEAVING", "false").equals("true"),
-                        Settings.duration(env, "QUORATE_AGENT_HOLD", "8s", MIN_HOLD, "3s")));
+                        Settings.duration(env, "QUORATE_AGENT_HOLD", LeaseTiming.DEFAULT_HOLD.toSeconds() + "s",
+                                MIN_HOLD, "3s")));
     }
 }

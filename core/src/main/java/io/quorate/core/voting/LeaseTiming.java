@@ -12,6 +12,9 @@ import java.time.temporal.ChronoUnit;
  */
 public record LeaseTiming(Duration hold, Duration lock) {
 
+    /** The default of the chart value {@code agent.hold}. */
+    public static final Duration DEFAULT_HOLD = Duration.ofSeconds(6);
+
     private static final Duration MIN_HOLD = Duration.ofSeconds(3);
     private static final Duration MAX_HOLD = Duration.ofSeconds(30);
     /** The time that a node may need to freeze the cgroups after a permit has expired. */

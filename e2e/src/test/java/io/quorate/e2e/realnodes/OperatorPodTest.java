@@ -78,11 +78,10 @@ class OperatorPodTest {
 
     /**
      * No fencing method exists. The first case is the worst one with the chart's defaults: the leading operator is lost
-     * with the node. docs/performance.md states up to 14 s and 7 s for the two cases. The limits allow a little more
-     * than twice that, for a busy machine.
+     * with the node. The limits are about three times the figures in docs/performance.md, for a busy machine.
      */
     @ParameterizedTest(name = "agent.hold: {0}, the leading operator is lost: {1}")
-    @CsvSource({"8s, true, 30", "3s, false, 16"})
+    @CsvSource({"6s, true, 30", "3s, false, 16"})
     void a_group_fails_over_from_a_dead_node_in_time_without_fencing(String hold, boolean leaderIsLost,
             int limitSeconds,
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
