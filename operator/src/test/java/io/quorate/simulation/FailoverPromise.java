@@ -64,7 +64,10 @@ final class FailoverPromise {
                 .map(m -> m.node).findFirst();
         Judge.hold(
                 running.isEmpty() || running.equals(promise.nextNode())
-                        || message(promise).contains("may choose another owner"),
+                        || message(promise).contains("may choose another owner")
+                        // A preferred owner's agent can return during the failover.
+                        || promise.owners().stream()
+                                .anyMatch(o -> o.node().equals(running.get()) && o.reason().equals("NoAgent")),
                 () -> "6 (progress): " + group + " promised '" + message(promise) + "', but runs on "
                         + running.orElseThrow());
         return running.isPresent();

@@ -30,7 +30,7 @@ final class LostTriggers {
                 () -> "6 (progress): only the periodic reconciliation would do this for "
                         + group + ": " + operator.pending(group));
         var after = status(group);
-        Judge.hold(before.equals(after) || readsUnwatchedInput(group),
+        Judge.hold(before.equals(after) || readsUnwatchedInput(group) || awaitsSilence(after),
                 () -> "6 (progress): only the periodic reconciliation updates the status of " + group + " from "
                         + before
                         + " to " + after);
@@ -43,6 +43,11 @@ final class LostTriggers {
     private boolean readsUnwatchedInput(String group) {
         return world.controllers.templates.values().stream().anyMatch(t -> t.group().equals(group) && t.cpus() > 0)
                 || world.agents.installed() && !world.agents.leader().equals(operator.name);
+    }
+
+    /** A node that was lost just after its first heartbeats is unproven, until its silence triggers the group within the grace period. */
+    private boolean awaitsSilence(List<String> status) {
+        return world.machines.values().stream().anyMatch(m -> !m.powered && status.contains(m.node + " Unproven"));
     }
 
     /** The conditions and owners of the status, without their messages. */

@@ -97,10 +97,9 @@ final class BenchCluster implements AutoCloseable {
 
     void startOperator() {
         var port = Ports.choose().api();
-        // Leader election is off, so that all counted requests are for groups. The JVM options match those of the
-        // chart's container.
+        // Leader election is off, so that all counted requests are for groups.
         operator = OperatorProcess.start(plane, OPERATOR_NAMESPACE, Map.of("QUORATE_KUBELET_MANAGERS", "kubelet,kwok",
-                "JAVA_TOOL_OPTIONS", "-Xms8m -XX:+UseStringDeduplication",
+
                 "QUORATE_LEASE_NAME", "", "QUORATE_HTTP_PORT", Integer.toString(port)));
         metrics = new OperatorMetrics(port);
     }

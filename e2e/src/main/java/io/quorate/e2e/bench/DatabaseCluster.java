@@ -5,6 +5,7 @@ import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.Groups;
 import io.quorate.e2e.cluster.NodeNetwork;
 import io.quorate.e2e.cluster.NodePrograms;
+import io.quorate.e2e.process.Command;
 import io.quorate.e2e.process.Unmet;
 import io.quorate.e2e.realnode.NodeProfile;
 import io.quorate.e2e.realnode.OperatorImage;
@@ -30,7 +31,7 @@ import org.awaitility.Awaitility;
  */
 public final class DatabaseCluster implements AutoCloseable {
 
-    private static final String INSTALLED = "quorate-system";
+    static final String INSTALLED = "quorate-system";
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4");
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     /** Quorate distrusts owners that have been up for less than {@code operator.nodeDownAfter}. */
@@ -52,30 +53,35 @@ public final class DatabaseCluster implements AutoCloseable {
     private List<RealNode> owners;
     private RealNode clientNode;
     private Groups groups;
-    private Postgres postgres;
+    private Postgres database;
+    private PostgresClient postgres;
+    private NodeNetwork network;
+    private NodePrograms programs;
+    private final Path chart;
 
     /** Throws {@link Unmet} if this machine lacks a prerequisite. */
     public static void check() {
         NodePrograms.check();
         var _ = Postgres.programs();
-        if (NodePrograms.onPath("nft").isEmpty()) {
+        if (Command.onPath("nft").isEmpty()) {
             throw new Unmet("kube-proxy needs nft, which is not on the PATH: install nftables");
         }
     }
 
     public DatabaseCluster(Path dir, Binaries binaries, Path chart) {
+        this.chart = chart;
         try {
-            start(dir, binaries, chart);
+            start(dir, binaries);
         } catch (RuntimeException e) {
             close();
             throw e;
         }
     }
 
-    private void start(Path dir, Binaries binaries, Path chart) {
-        var programs = NodePrograms.ready(System.out::println);
+    private void start(Path dir, Binaries binaries) {
+        programs = NodePrograms.ready(System.out::println);
         var _ = NodePrograms.kubeProxy();
-        var network = NodeNetwork.make(programs);
+        network = NodeNetwork.make(programs);
         cleanup.push(network::close);
         plane = ControlPlane.start(dir, ControlPlane.Options.of(binaries).forRealNodes(network, NODES)
                 .withApiServerArgs("--service-cluster-ip-range=" + network.proxiedServices(),
@@ -100,7 +106,9 @@ public final class DatabaseCluster implements AutoCloseable {
         owners = nodes.subList(0, nodes.size() - 1);
         groups = new Groups(plane.client(), Postgres.NAMESPACE);
         clientNode = nodes.getLast();
-        postgres = new Postgres(plane, programs, owners, clientNode);
+        Postgres.loadImage(plane, programs, owners);
+        database = Postgres.inGroup(plane);
+        postgres = new PostgresClient(clientNode, database.data(), database.host());
     }
 
     /**
@@ -111,8 +119,8 @@ public final class DatabaseCluster implements AutoCloseable {
      */
     public Result play(Failure failure, Duration calm, Duration apiServerOutage) {
         awaitHealthy();
-        var activeName = groups.activeNode(Postgres.GROUP);
-        var active = owners.stream().filter(node -> node.name().equals(activeName)).findFirst().orElseThrow();
+        var active = activeNode();
+        var activeName = active.name();
         var others = owners.stream().filter(node -> !node.equals(active)).toList();
         var voters = failure == Failure.POWER_OFF_WITH_VOTER ? List.of(others.getFirst()) : List.<RealNode>of();
         setNodes(owners.stream().filter(node -> !voters.contains(node)).toList(), voters);
@@ -162,6 +170,32 @@ public final class DatabaseCluster implements AutoCloseable {
 
     RealNode clientNode() { return clientNode; }
 
+    List<RealNode> owners() { return owners; }
+
+    RealNode owner(String name) {
+        return owners.stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
+    }
+
+    RealNode activeNode() { return owner(groups.activeNode(Postgres.GROUP)); }
+
+    PostgresData data() { return database.data(); }
+
+    PostgresClient client() { return postgres; }
+
+    NodeNetwork network() { return network; }
+
+    /** Returns a node without Kubernetes that is not booted yet. It is closed with this cluster. */
+    RealNode addBareNode(int number) {
+        var node = new RealNode(plane, network, programs, number, NodeProfile.BARE);
+        cleanup.push(node::close);
+        return node;
+    }
+
+    void setChartValue(String assignment) {
+        plane.helm("upgrade", "quorate", chart.toString(), "--namespace", INSTALLED, "--reuse-values", "--wait",
+                "--set", assignment);
+    }
+
     void setNodes(List<RealNode> hosts, List<RealNode> voters) {
         plane.kubectl("-n", Postgres.NAMESPACE, "patch", "resourcegroup", Postgres.GROUP, "--type=merge", "-p",
                 "spec: {nodes: %s, quorum: {voters: %s}}".formatted(hosts.stream().map(RealNode::name).toList(),
@@ -190,12 +224,12 @@ public final class DatabaseCluster implements AutoCloseable {
             }
             return groups.status(Postgres.GROUP, "Ready").equals("True")
                     && isExpectedNode.test(groups.activeNode(Postgres.GROUP))
-                    && Postgres.timeOf(postgres.acknowledged().getLast()).isAfter(since);
+                    && PostgresClient.timeOf(postgres.acknowledged().getLast()).isAfter(since);
         });
         awaitCommitsAfter(Instant.now());
     }
 
-    private void awaitHealthy() {
+    void awaitHealthy() {
         await("the group can fail over",
                 () -> groups.status(Postgres.GROUP, "Ready").equals("True")
                         && groups.votes(Postgres.GROUP).equals("3/3")
@@ -208,7 +242,7 @@ public final class DatabaseCluster implements AutoCloseable {
     private void awaitCommitsAfter(Instant time) {
         Awaitility.await("the client commits after " + time).atMost(Duration.between(Instant.now(), time).plus(TIMEOUT))
                 .pollInterval(Duration.ofMillis(500)).ignoreExceptions()
-                .until(() -> Postgres.timeOf(postgres.acknowledged().getLast()).isAfter(time));
+                .until(() -> PostgresClient.timeOf(postgres.acknowledged().getLast()).isAfter(time));
     }
 
     private static void await(String what, Callable<Boolean> condition) {
@@ -216,10 +250,10 @@ public final class DatabaseCluster implements AutoCloseable {
                 .ignoreExceptions().until(condition);
     }
 
-    private String instanceUid() { return groups.pods(Postgres.GROUP).getFirst().getMetadata().getUid(); }
+    String instanceUid() { return groups.pods(Postgres.GROUP).getFirst().getMetadata().getUid(); }
 
     private Result result(int firstRow, Instant failedAt, Set<String> problems) {
-        var times = postgres.acknowledged().stream().skip(firstRow).map(Postgres::timeOf).toList();
+        var times = postgres.acknowledged().stream().skip(firstRow).map(PostgresClient::timeOf).toList();
         return IntStream.range(1, times.size())
                 .mapToObj(i -> new Result(Duration.between(times.get(i - 1), times.get(i)),
                         Duration.between(failedAt, times.get(i)), List.copyOf(problems)))

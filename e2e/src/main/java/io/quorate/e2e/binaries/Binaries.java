@@ -1,10 +1,12 @@
 package io.quorate.e2e.binaries;
 
+import io.quorate.e2e.process.Command;
 import io.quorate.e2e.process.Unmet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -20,7 +22,8 @@ public record Binaries(Path etcd, Path kubeApiserver, Path kubeControllerManager
             "k8s.io/kubernetes/cmd/kube-apiserver", "k8s.io/kubernetes/cmd/kube-controller-manager",
             "k8s.io/kubernetes/cmd/kube-scheduler");
     private static final String KUBECTL = "k8s.io/kubernetes/cmd/kubectl";
-    private static final List<String> BESIDE = List.of("sigs.k8s.io/kwok/cmd/kwok", "helm.sh/helm/v4/cmd/helm");
+    private static final String KWOK = "sigs.k8s.io/kwok/cmd/kwok";
+    private static final List<String> BESIDE = List.of(KWOK, "helm.sh/helm/v4/cmd/helm");
 
     /** What is there already, and what the others are built from. */
     private record Sources(Optional<Assets> assets, List<GoModule> others) {
@@ -95,6 +98,33 @@ public record Binaries(Path etcd, Path kubeApiserver, Path kubeControllerManager
         return new Binaries(sources.program("etcd"), sources.program("kube-apiserver"),
                 sources.program("kube-controller-manager"), sources.program("kube-scheduler"),
                 sources.program("kubectl"), sources.program("kwok"), sources.program("helm"));
+    }
+
+    /**
+     * Like {@link #ready}, for runs that need no particular version of Kubernetes. Rather than build the control plane, it takes
+     * conda-forge's packages if micromamba is on the PATH.
+     */
+    public static synchronized Binaries quickest(Consumer<String> progress) {
+        var sources = Sources.here();
+        var isWanted = sources.assets().isEmpty() && System.getProperty("quorate.kubernetes", "").isEmpty()
+                && !sources.others().stream().allMatch(GoModule::built);
+        var packaged = Command.onPath("micromamba").filter(_ -> isWanted)
+                .flatMap(micromamba -> new CondaPackages(micromamba, cache()).install(progress));
+        if (packaged.isEmpty()) {
+            return ready(progress);
+        }
+        var kwok = module(List.of(KWOK));
+        GoModule.buildMissing(List.of(kwok), "the simulated nodes", 2, progress);
+        var bin = packaged.get();
+        return new Binaries(bin.resolve("etcd"), bin.resolve("kube-apiserver"), bin.resolve("kube-controller-manager"),
+                bin.resolve("kube-scheduler"), bin.resolve("kubectl"), kwok.binary("kwok"), bin.resolve("helm"));
+    }
+
+    /** Returns the API server's flags that this etcd requires. With etcd 3.4, it accepts streaming lists and then aborts them. */
+    public List<String> apiServerFlagsForEtcd() {
+        return Command.run(List.of(etcd.toString(), "--version"), Map.of()).contains("etcd Version: 3.4.")
+                ? List.of("--feature-gates=WatchList=false")
+                : List.of();
     }
 
     /** Programs of others, all built from one module, so that what they share is compiled once. */

@@ -4,13 +4,10 @@ import io.quorate.e2e.binaries.Binaries;
 import io.quorate.e2e.binaries.GoModule;
 import io.quorate.e2e.process.Command;
 import io.quorate.e2e.process.Unmet;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * The programs of nodes that really run containers, ready to run.
@@ -45,7 +42,7 @@ public record NodePrograms(Path kubelet, Path containerd, Path runc, Path networ
                 List.of(PLUGINS + "main/ptp", PLUGINS + "ipam/host-local"));
         var node = new GoModule(own.resolve("node"), cache, Binaries.LDFLAGS,
                 List.of("quorate.io/e2e/realnodes/node"));
-        var installed = onPath("runc");
+        var installed = Command.onPath("runc");
         var needed = installed.isPresent()
                 ? List.of(kubelet, containerd, network, node)
                 : List.of(kubelet, containerd, network, node, runc);
@@ -70,7 +67,7 @@ public record NodePrograms(Path kubelet, Path containerd, Path runc, Path networ
             throw new Unmet("real nodes need root: they use Linux namespaces, cgroups and a network bridge");
         }
         need("ip", "install iproute2");
-        if (onPath("runc").isEmpty()) {
+        if (Command.onPath("runc").isEmpty()) {
             need("gcc", "install gcc and the C library's headers to build runc, or install runc");
         }
         if (Binaries.cache().startsWith("/var/lib") || Binaries.cache().startsWith("/var/log")) {
@@ -81,13 +78,8 @@ public record NodePrograms(Path kubelet, Path containerd, Path runc, Path networ
     }
 
     private static void need(String program, String remedy) {
-        if (onPath(program).isEmpty()) {
+        if (Command.onPath(program).isEmpty()) {
             throw new Unmet("real nodes need " + program + ", which is not on the PATH: " + remedy);
         }
-    }
-
-    public static Optional<Path> onPath(String program) {
-        return Stream.of(System.getenv("PATH").split(":")).map(folder -> Path.of(folder, program))
-                .filter(Files::isExecutable).findFirst();
     }
 }

@@ -49,8 +49,11 @@ public final class OperatorProcess implements AutoCloseable {
         environment.put("QUORATE_NAMESPACE", namespace);
         environment.put("QUORATE_HTTP_PORT", "0");
         environment.putAll(settings);
+        // The JVM options match those of the chart's container.
         var command = Stream.concat(Stream.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+                "-XX:MaxRAM=512m", "-XX:MaxRAMPercentage=60", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+                "-XX:MaxNewSize=20m",
+                "-XX:MinHeapFreeRatio=20", "-XX:MaxHeapFreeRatio=40", "-Dio.netty.allocator.numDirectArenas=1",
                 "-cp", classPath, main.getName()), Stream.of(arguments)).toList();
         return new OperatorProcess(
                 ChildProcess.start("operator", command, environment,
@@ -79,6 +82,10 @@ public final class OperatorProcess implements AutoCloseable {
         } catch (IOException | UncheckedIOException e) {
             return "memory unknown";
         }
+    }
+
+    public Duration cpuTime() {
+        return ProcessHandle.of(pid()).flatMap(p -> p.info().totalCpuDuration()).orElseThrow();
     }
 
     public void signal(String name) { process.signal(name); }

@@ -1,10 +1,12 @@
 package io.quorate.e2e.demo;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.quorate.e2e.bench.AgentLoad;
 import io.quorate.e2e.bench.Bench;
 import io.quorate.e2e.bench.DatabaseCluster;
 import io.quorate.e2e.bench.FailureSchedule;
 import io.quorate.e2e.bench.OutageBench;
+import io.quorate.e2e.bench.PeerBench;
 import io.quorate.e2e.binaries.Binaries;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.NodeNetwork;
@@ -40,6 +42,8 @@ public final class Demo {
     private final boolean real;
     private final Optional<Bench.Size> bench;
     private final Optional<FailureSchedule> outage;
+    private final Optional<PeerBench.Selection> peers;
+    private final Optional<Integer> agents;
     private final PrintStream err;
 
     private volatile boolean signalled;
@@ -53,6 +57,9 @@ public final class Demo {
         real = words.contains("--real-nodes");
         bench = Bench.Size.parse(words);
         outage = FailureSchedule.parse(words);
+        peers = PeerBench.Selection.parse(words);
+        agents = words.stream().filter(word -> word.startsWith("agents="))
+                .map(word -> Integer.valueOf(word.replaceAll("\\D", ""))).findFirst();
     }
 
     /** Plays, and ends the process with the exit code. */
@@ -110,11 +117,14 @@ public final class Demo {
             NodePrograms.check();
         }
         outage.ifPresent(_ -> DatabaseCluster.check());
-        var binaries = Binaries.ready(timeline::tells);
+        peers.ifPresent(PeerBench.Selection::check);
+        // Real nodes need a control plane of their own version, and benchmarks one that makes their figures comparable.
+        var needsNewest = real || bench.isPresent() || agents.isPresent() || outage.isPresent() || peers.isPresent();
+        var binaries = needsNewest ? Binaries.ready(timeline::tells) : Binaries.quickest(timeline::tells);
         var folder = Scratch.make("quorate-demo");
         try {
-            if (outage.isPresent()) {
-                return measureOutages(folder.path(), binaries, outage.get());
+            if (outage.isPresent() || peers.isPresent()) {
+                return measureOutages(folder.path(), binaries);
             }
             return real ? playOnRealNodes(folder.path(), binaries) : playOnSimulatedNodes(folder.path(), binaries);
         } catch (Exception e) {
@@ -134,8 +144,10 @@ public final class Demo {
 
     private int playOnSimulatedNodes(Path folder, Binaries binaries) {
         startsControlPlane();
-        try (var plane = ControlPlane.start(folder, ControlPlane.Options.of(binaries));
+        try (var plane = ControlPlane.start(folder, ControlPlane.Options.of(binaries)
+                .withApiServerArgs(binaries.apiServerFlagsForEtcd().toArray(String[]::new)));
                 var story = bench.<DemoStory>map(size -> new Bench(size, plane, chart(), timeline))
+                        .or(() -> agents.map(size -> new AgentLoad(size, plane, chart(), timeline)))
                         .orElseGet(() -> new NineNodes(plane, chart(), timeline))) {
             timeline.tells("The cluster runs Kubernetes " + plane.client().getKubernetesVersion().getGitVersion());
             return play(story, toReach(plane));
@@ -153,10 +165,11 @@ public final class Demo {
         }
     }
 
-    private int measureOutages(Path folder, Binaries binaries, FailureSchedule schedule) {
+    private int measureOutages(Path folder, Binaries binaries) {
         timeline.does("Start four real nodes, install the chart, and start PostgreSQL and its client");
         var cluster = new DatabaseCluster(folder, binaries, chart());
-        try (var story = new OutageBench(schedule, cluster, timeline)) {
+        try (var story = peers.<DemoStory>map(selection -> new PeerBench(selection, cluster, timeline))
+                .orElseGet(() -> new OutageBench(outage.orElseThrow(), cluster, timeline))) {
             return play(story, toReach(cluster.plane()));
         }
     }

@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A short command whose output is wanted. It ends with this JVM like every child. */
 public final class Command {
@@ -32,5 +34,10 @@ public final class Command {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    public static Optional<Path> onPath(String program) {
+        return Stream.of(System.getenv("PATH").split(":")).map(folder -> Path.of(folder, program))
+                .filter(Files::isExecutable).findFirst();
     }
 }

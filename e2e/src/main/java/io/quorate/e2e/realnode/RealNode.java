@@ -1,11 +1,14 @@
 package io.quorate.e2e.realnode;
 
+import io.quorate.e2e.process.CommandFailed;
+
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.NodeNetwork;
 import io.quorate.e2e.cluster.NodePrograms;
 import io.quorate.e2e.process.ChildProcess;
+import io.quorate.e2e.process.Command;
 import io.quorate.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -96,6 +99,9 @@ public final class RealNode implements AutoCloseable {
                 plane.log("node-" + name()));
         await("its first process", () -> init.run("/bin/true"));
         connect();
+        if (files.profile() == NodeProfile.BARE) {
+            return;
+        }
         startContainerd();
         if (first) {
             load(files.image());
@@ -127,8 +133,13 @@ public final class RealNode implements AutoCloseable {
         process.kill();
         process = null;
         NodeNetwork.node(programs, "remove", network.link(number));
-        if (Files.exists(Path.of("/sys/class/net", network.link(number)))) {
+        try {
             NodeNetwork.ip("link", "del", network.link(number));
+        } catch (CommandFailed e) {
+            // The kernel removes the link with the node's network namespace, at some moment.
+            if (Files.exists(Path.of("/sys/class/net", network.link(number)))) {
+                throw e;
+            }
         }
     }
 
@@ -157,7 +168,7 @@ public final class RealNode implements AutoCloseable {
     public void knows(String name, String address) {
         try {
             var hosts = Files.writeString(dir.resolve("hosts"), "127.0.0.1 localhost\n" + address + " " + name + "\n");
-            init.run(NodePrograms.onPath("mount").orElseThrow().toString(), "--bind", hosts.toString(), "/etc/hosts");
+            init.run(Command.onPath("mount").orElseThrow().toString(), "--bind", hosts.toString(), "/etc/hosts");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -204,7 +215,7 @@ public final class RealNode implements AutoCloseable {
 
     /** Sends a signal to whatever runs there with these words in its command. */
     public void signal(String signal, String words) {
-        init.run(NodePrograms.onPath("pkill").orElseThrow().toString(), "-" + signal, "-f", words);
+        init.run(Command.onPath("pkill").orElseThrow().toString(), "-" + signal, "-f", words);
     }
 
     /** Its agent begins anew, and finds nothing of what it has kept: as after the machine was installed again. */
@@ -242,6 +253,11 @@ public final class RealNode implements AutoCloseable {
     /** A process that no kubelet knows of. */
     public void startByHand(String command) {
         init.start("by-hand", List.of("/bin/sh", "-c", command));
+    }
+
+    /** Starts a program that keeps running. Its output goes to the node's log of that name. */
+    public void start(String name, String... command) {
+        init.start(name, List.of(command));
     }
 
     public void killByHand() { init.kill("by-hand"); }
@@ -358,5 +374,5 @@ public final class RealNode implements AutoCloseable {
 
     private String ctr() { return programs.containerd().resolveSibling("ctr").toString(); }
 
-    private static String ip() { return NodePrograms.onPath("ip").orElseThrow().toString(); }
+    private static String ip() { return Command.onPath("ip").orElseThrow().toString(); }
 }

@@ -1,7 +1,6 @@
 package io.quorate.e2e.realnode;
 
 import io.quorate.e2e.binaries.Binaries;
-import io.quorate.e2e.cluster.NodePrograms;
 import io.quorate.e2e.process.Command;
 import io.quorate.e2e.process.CommandFailed;
 import io.quorate.e2e.process.Unmet;
@@ -39,7 +38,7 @@ public record VirtualMachine(Path kernel, Path initrd) {
      * @throws Unmet if QEMU or systemd is not installed or the Debian packages are unavailable
      */
     public static VirtualMachine prepare() {
-        if (NodePrograms.onPath(QEMU).isEmpty()) {
+        if (Command.onPath(QEMU).isEmpty()) {
             throw new Unmet("a virtual machine needs " + QEMU + ": install qemu-system-x86");
         }
         if (!Files.isExecutable(SYSTEMD)) {

@@ -1,19 +1,12 @@
 # Follows examples/postgresql.yaml. The image is empty, and the pod mounts the programs of this machine.
-apiVersion: quorate.io/v1alpha1
-kind: ResourceGroup
-metadata: {name: db}
-spec:
-  nodes: [n1, n2, n3]
----
 apiVersion: apps/v1
-kind: StatefulSet
+kind: $KIND
 metadata: {name: db}
 spec:
-  serviceName: db
   selector: {matchLabels: {app: db}}
   template:
     metadata:
-      labels: {app: db, quorate.io/group: db}
+      labels: {app: db$LABELS}
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -22,15 +15,7 @@ spec:
       - name: postgres
         image: $IMAGE
         imagePullPolicy: Never
-        command:
-        - /bin/sh
-        - -ec
-        - |
-          if [ ! -d /data/db ]; then
-            $BIN/initdb -D /data/db -U postgres -A trust --data-checksums
-            echo 'host all all 198.18.0.0/15 trust' >>/data/db/pg_hba.conf
-          fi
-          exec $BIN/postgres -D /data/db -h '*' -k ''
+        command: [/data/postgres.sh]
         ports: [{name: sql, containerPort: 5432}]
         readinessProbe:
           exec: {command: [$BIN/pg_isready, -h, 127.0.0.1, -U, postgres]}

@@ -45,6 +45,39 @@ class BinariesTest {
         }
     }
 
+    /** Asks as the demo does, and prints where its programs are. */
+    public static final class DemoAsker {
+        private DemoAsker() {}
+
+        public static void main(String[] args) {
+            var binaries = Binaries.quickest(System.out::println);
+            System.out.println(binaries.kubeApiserver() + " " + binaries.kwok());
+        }
+    }
+
+    @Test
+    void the_demo_installs_packages_once_and_builds_only_kwok() throws IOException {
+        go(BUILDS);
+        program(dir.resolve("bin/micromamba"), "echo \"$*\" >>" + dir.resolve("calls"));
+
+        assertThat(run(DemoAsker.class, dir.resolve("cache"))).contains("building kwok\n",
+                "environment/bin/kube-apiserver");
+        assertThat(run(DemoAsker.class, dir.resolve("cache"))).hasLineCount(1)
+                .contains("environment/bin/kube-apiserver");
+        assertThat(Files.readAllLines(dir.resolve("calls"))).singleElement().asString()
+                .contains("--override-channels --channel conda-forge");
+    }
+
+    @Test
+    void the_demo_builds_from_source_if_the_packages_cannot_be_installed() throws IOException {
+        go(BUILDS);
+        program(dir.resolve("bin/micromamba"), "echo no route to host >&2; exit 1");
+
+        assertThat(run(DemoAsker.class, dir.resolve("cache"))).contains("built from source: no route to host",
+                "building etcd, kube-apiserver");
+        assertThat(run(DemoAsker.class, dir.resolve("cache"))).hasLineCount(1).doesNotContain("environment");
+    }
+
     @Test
     void a_missing_go_is_named() throws IOException {
         assertThat(ask(dir.resolve("cache"))).startsWith("go was not found: install Go 1.26 or newer").hasLineCount(1);

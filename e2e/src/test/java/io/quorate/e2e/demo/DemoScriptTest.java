@@ -64,7 +64,7 @@ class DemoScriptTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ''                          | choose a benchmark: failover, loss, scale, cli, outage or soak
+            ''                          | choose a benchmark: failover, loss, scale, cli, agents, outage or soak
             loss scale                  | loss and scale: run one benchmark at a time
             loss --nodes                | --nodes: "" is not a number from 10 to 5000
             scale --nodes 9             | --nodes: "9" is not a number from 10 to 5000
@@ -73,6 +73,9 @@ class DemoScriptTest {
             failover --groups 2         | failover moves one group at a time: omit --groups
             outage --failure flood      | --failure: "flood" is unknown: see e2e/bench --help
             loss --runs 2               | --runs and --failure belong to the benchmark outage
+            outage --peers --case flood | --case: "flood" is unknown: see e2e/bench --help
+            loss --peers                | --peers belongs to the benchmark outage, without --failure
+            outage --case pacemaker     | --case and --no-interruptions belong to outage --peers
             outage --minutes 5          | --minutes belongs to the benchmark soak
             soak --minutes 0            | --minutes: "0" is not a number from 1 to 1440
             faliover                    | unknown argument faliover: see e2e/bench --help
