@@ -12,6 +12,7 @@ import io.quorate.wire.SyncRequest;
 import io.quorate.wire.SyncResponse;
 import io.quorate.wire.VotingConfigJson;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,6 +20,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -58,6 +60,8 @@ public final class OperatorClient implements AutoCloseable {
     /** The version of the last response that was persisted. */
     private String knownVersion = "";
     private int consecutiveFailures;
+    /** The timeouts since a replica last accepted a connection. */
+    private int timeouts;
     private Set<SyncRequest.GroupState> lastGroups = Set.of();
     /** Why the last response could not be parsed or persisted, or "". The next request reports it. */
     private String responseError = "";
@@ -86,14 +90,16 @@ public final class OperatorClient implements AutoCloseable {
         try {
             while (!Thread.interrupted()) {
                 var startedAt = BootClock.uptime();
+                var refused = false;
                 // The short timeout serves only to find the leader. It would be too tight for a client that is kept.
                 var isSearch = consecutiveFailures > 0 && pace.beginQuickAttempt();
-                try (var client = OperatorTls.client(caBundle, pace.connectTimeout(isSearch, consecutiveFailures))) {
+                try (var client = OperatorTls.client(caBundle, pace.connectTimeout(isSearch, timeouts))) {
                     try {
                         do {
                             longPoll(client);
                             lastLoggedError = "";
                         } while (!isSearch && !Thread.currentThread().isInterrupted());
+                        endpoints.onConnectionClosed();
                         continue;
                     } finally {
                         // close() alone would block on a cancelled request that is still waiting for a dead replica.
@@ -106,12 +112,17 @@ public final class OperatorClient implements AutoCloseable {
                                 lastLoggedError);
                     }
                     consecutiveFailures++;
-                    if (endpoints.failOver(consecutiveFailures)) {
+                    var timedOut = e.getCause() instanceof HttpTimeoutException;
+
+                    refused = e.getCause() instanceof ConnectException;
+                    var connected = !timedOut && !refused;
+                    timeouts = connected ? 0 : timeouts + (timedOut ? 1 : 0);
+                    if (endpoints.failOver(consecutiveFailures, connected)) {
                         continue;
                     }
                 }
                 // The time that the failed attempt took counts towards the retry interval.
-                var delay = pace.retryInterval().plus(startedAt).minus(BootClock.uptime());
+                var delay = pace.retryInterval(refused, consecutiveFailures).plus(startedAt).minus(BootClock.uptime());
                 if (delay.isPositive()) {
                     Thread.sleep(delay);
                 }
@@ -135,6 +146,7 @@ public final class OperatorClient implements AutoCloseable {
             // been running on that peer's node, and then no response will come.
             if (!currentState().equals(reported) || !overdue.containsAll(voting.groupsWithOverdueHolder())) {
                 response.cancel(true);
+                endpoints.onConnectionClosed();
                 return;
             }
         }
@@ -159,6 +171,7 @@ public final class OperatorClient implements AutoCloseable {
         }
         // Any response, even an error, shows that the connect timeout is long enough.
         consecutiveFailures = 0;
+        timeouts = 0;
         if (response.statusCode() != HttpURLConnection.HTTP_OK) {
             throw new IOException(
                     response.uri() + " returned HTTP " + response.statusCode() + ": " + response.body().strip());

@@ -18,6 +18,11 @@ final class OperatorEndpoints {
     private Optional<URI> leader = Optional.empty();
     /** Whether the last response came over a pod address, and not through the Service. */
     private boolean reachedDirectly;
+    /**
+     * Whether the next poll stays on the connection through the Service, which has just found the leader. A new leader is busy with the
+     * first handshakes of all agents.
+     */
+    private boolean reusesConnection;
     /** A pod address that has never worked from this node. That replica is contacted through the Service only. */
     private Optional<URI> unreachable = Optional.empty();
 
@@ -27,11 +32,19 @@ final class OperatorEndpoints {
         service = serviceUrls.getFirst();
     }
 
-    URI next() { return leader.orElse(service); }
+    URI next() { return podAddress().orElse(service); }
+
+    private Optional<URI> podAddress() { return leader.filter(_ -> !reusesConnection); }
+
+    /** Notes that the next poll needs a new connection in any case. */
+    void onConnectionClosed() {
+        reusesConnection = false;
+    }
 
     /** @param address the replica's own address, such as {@code 10.1.2.3:8443}; null if an older operator did not send it */
     void onResponse(String address) {
-        reachedDirectly = leader.isPresent();
+        reachedDirectly = podAddress().isPresent();
+        reusesConnection = leader.isEmpty();
         leader = Optional.ofNullable(address)
                 .map(a -> URI.create(service.getScheme() + "://" + a + service.getPath()))
                 .filter(url -> !unreachable.equals(Optional.of(url)));
@@ -41,11 +54,12 @@ final class OperatorEndpoints {
      * Falls back to the Service after a failed request. Returns false if the failed request already used the Service.
      *
      * @param failures the number of failed requests since the last response of any kind, including this one
+     * @param connected whether a replica accepted the connection, which it may close again while it is overloaded
      */
-    boolean failOver(int failures) {
+    boolean failOver(int failures, boolean connected) {
         service = failures % FALLBACK_INTERVAL == 0 ? serviceUrls.getLast() : serviceUrls.getFirst();
-        var usedPodAddress = leader.isPresent();
-        if (usedPodAddress && !reachedDirectly) {
+        var usedPodAddress = podAddress().isPresent();
+        if (usedPodAddress && !reachedDirectly && !connected) {
             unreachable = leader;
         }
         leader = Optional.empty();

@@ -11,6 +11,8 @@ final class SyncPace {
 
     /** How long after a change the next one is expected. */
     private static final Duration URGENT_FOR = Duration.ofSeconds(3);
+    /** Enough for a change of leader. After these, the operator is probably down. */
+    private static final int MAX_QUICK_RETRIES = 60;
 
     private final Supplier<Duration> uptime;
     private Duration urgentUntil = Duration.ZERO;
@@ -38,16 +40,20 @@ final class SyncPace {
         return Duration.ofMillis(isUrgent() ? 50 : 500);
     }
 
-    /** Returns the time from the beginning of a failed attempt to the next one. */
-    Duration retryInterval() {
-        return Duration.ofMillis(isUrgent() ? 250 : 1000);
+    /**
+     * Returns the time from the beginning of a failed attempt to the next one.
+     *
+     * @param refused whether nothing accepted the connection. That costs no replica anything, and the Service may choose another next time
+     */
+    Duration retryInterval(boolean refused, int consecutiveFailures) {
+        return Duration.ofMillis(isUrgent() || refused && consecutiveFailures <= MAX_QUICK_RETRIES ? 250 : 1000);
     }
 
     /**
      * Returns the timeout for connecting, which includes the TLS handshake. It is short, because the Service may still route to a leader
-     * whose node has failed. It grows eightfold with repeated failures, because a handshake is slow when all processes start at once.
+     * whose node has failed. It grows eightfold with repeated timeouts, because a handshake is slow when all processes start at once.
      */
-    Duration connectTimeout(boolean isUrgentSearch, int consecutiveFailures) {
-        return Duration.ofMillis(isUrgentSearch ? 400 : 1000).multipliedBy(1 + Math.min(consecutiveFailures / 4, 7));
+    Duration connectTimeout(boolean isUrgentSearch, int timeouts) {
+        return Duration.ofMillis(isUrgentSearch ? 400 : 1000).multipliedBy(1 + Math.min(timeouts / 4, 7));
     }
 }

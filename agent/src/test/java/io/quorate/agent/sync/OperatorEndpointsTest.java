@@ -16,15 +16,15 @@ class OperatorEndpointsTest {
     @Test
     void the_responding_replica_is_used_directly_until_a_request_fails() {
         assertThat(endpoints.next()).isEqualTo(SERVICE);
-        endpoints.onResponse("10.1.2.3:8443");
+        respondOnce("10.1.2.3:8443");
         assertThat(endpoints.next()).isEqualTo(LEADER);
-        endpoints.onResponse("10.1.2.3:8443");
+        respondOnce("10.1.2.3:8443");
 
-        assertThat(endpoints.failOver(1)).as("the Service has not been tried yet").isTrue();
+        assertThat(endpoints.failOver(1, false)).as("the Service has not been tried yet").isTrue();
         assertThat(endpoints.next()).isEqualTo(SERVICE);
-        assertThat(endpoints.failOver(1)).isFalse();
+        assertThat(endpoints.failOver(1, false)).isFalse();
 
-        endpoints.onResponse("10.1.2.3:8443");
+        respondOnce("10.1.2.3:8443");
         assertThat(endpoints.next()).as("the address has worked before").isEqualTo(LEADER);
     }
 
@@ -38,13 +38,13 @@ class OperatorEndpointsTest {
 
     @Test
     void the_service_is_used_if_the_pod_address_never_worked() {
-        endpoints.onResponse("10.1.2.3:8443");
-        endpoints.failOver(1);
+        respondOnce("10.1.2.3:8443");
+        endpoints.failOver(1, false);
 
-        endpoints.onResponse("10.1.2.3:8443");
+        respondOnce("10.1.2.3:8443");
 
         assertThat(endpoints.next()).isEqualTo(SERVICE);
-        endpoints.onResponse("10.1.2.4:8443");
+        respondOnce("10.1.2.4:8443");
         assertThat(endpoints.next()).isEqualTo(URI.create("https://10.1.2.4:8443/agents"));
     }
 
@@ -54,11 +54,35 @@ class OperatorEndpointsTest {
         var both = new OperatorEndpoints(List.of(clusterIp, SERVICE));
         for (var failures = 1; failures <= 8; failures++) {
             assertThat(both.next()).isEqualTo(clusterIp);
-            both.failOver(failures);
+            both.failOver(failures, false);
         }
         assertThat(both.next()).isEqualTo(SERVICE);
 
-        both.failOver(9);
+        both.failOver(9, false);
         assertThat(both.next()).isEqualTo(clusterIp);
+    }
+
+    @Test
+    void the_connection_that_found_the_leader_serves_one_more_poll() {
+        endpoints.onResponse("10.1.2.3:8443");
+        assertThat(endpoints.next()).isEqualTo(SERVICE);
+
+        endpoints.onResponse("10.1.2.3:8443");
+        assertThat(endpoints.next()).isEqualTo(LEADER);
+    }
+
+    @Test
+    void a_pod_address_at_which_an_overloaded_leader_closed_the_connection_is_tried_again() {
+        respondOnce("10.1.2.3:8443");
+        endpoints.failOver(1, true);
+
+        respondOnce("10.1.2.3:8443");
+
+        assertThat(endpoints.next()).isEqualTo(LEADER);
+    }
+
+    private void respondOnce(String address) {
+        endpoints.onResponse(address);
+        endpoints.onConnectionClosed();
     }
 }

@@ -14,15 +14,15 @@ class SyncPaceTest {
     @Test
     void intervals_are_short_only_for_a_while_after_activity() {
         var idleCheck = pace.stateCheckInterval();
-        var idleRetry = pace.retryInterval();
+        var idleRetry = pace.retryInterval(false, 1);
 
         pace.onActivity();
         assertThat(pace.stateCheckInterval()).isLessThan(idleCheck);
-        assertThat(pace.retryInterval()).isLessThan(idleRetry);
+        assertThat(pace.retryInterval(false, 1)).isLessThan(idleRetry);
 
         now = now.plusSeconds(3);
         assertThat(pace.stateCheckInterval()).isEqualTo(idleCheck);
-        assertThat(pace.retryInterval()).isEqualTo(idleRetry);
+        assertThat(pace.retryInterval(false, 1)).isEqualTo(idleRetry);
     }
 
     @Test
@@ -37,5 +37,11 @@ class SyncPaceTest {
         assertThat(pace.connectTimeout(true, 1)).isLessThan(pace.connectTimeout(false, 1))
                 .isLessThan(pace.connectTimeout(true, 4));
         assertThat(pace.connectTimeout(false, 1000)).hasSeconds(8);
+    }
+
+    @Test
+    void a_refused_connection_is_retried_sooner_unless_the_operator_seems_to_be_down() {
+        assertThat(pace.retryInterval(true, 1)).isLessThan(pace.retryInterval(false, 1));
+        assertThat(pace.retryInterval(true, 100)).isEqualTo(pace.retryInterval(false, 1));
     }
 }
