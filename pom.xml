@@ -63,6 +63,7 @@
     <jackson.version>2.22.1</jackson.version>
     <slf4j.version>2.0.17</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <micrometer.version>1.18.0</micrometer.version>
     <cel.version>0.14.0</cel.version>
@@ -240,6 +241,11 @@
         <groupId>io.fabric8</groupId>
         <artifactId>crd-generator-api-v2</artifactId>
         <version>${crd-generator.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bitbucket.b_c</groupId>
+        <artifactId>jose4j</artifactId>
+        <version>${jose4j.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

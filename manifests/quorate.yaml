@@ -2504,7 +2504,7 @@ rules:
   resources: [jobs]
   verbs: [get, create, delete]
 - apiGroups: [""]
-  resources: [pods] # to find the node of a fencing Job's pod
+  resources: [pods] # to find the node of a fencing Job's pod, and to check the agents' tokens
   verbs: [list]
 
 ---
@@ -2893,7 +2893,8 @@ spec:
         - name: JAVA_TOOL_OPTIONS # exit when out of memory: otherwise a thread could die and leave its groups unmanaged
           value: >-
             -XX:+ExitOnOutOfMemoryError -XX:MaxRAMPercentage=60 -XX:+UseSerialGC -XX:TieredStopAtLevel=1
-            -XX:MaxNewSize=20m -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 -Dio.netty.allocator.numDirectArenas=1
+            -XX:MaxNewSize=20m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=20 -XX:-ShrinkHeapInSteps
+            -Dio.netty.allocator.numDirectArenas=1
         - name: QUORATE_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
         - name: QUORATE_WATCH_NAMESPACES
@@ -2945,7 +2946,7 @@ spec:
             memory: 512Mi
           requests:
             cpu: 100m
-            memory: 192Mi
+            memory: 256Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true

@@ -34,7 +34,7 @@ operator:
   # debug, info, warn or error.
   logLevel: info
   resources:
-    requests: {cpu: 100m, memory: 192Mi}
+    requests: {cpu: 100m, memory: 256Mi}
     limits: {memory: 512Mi}
   # No group can start without the operator, so the operator must be scheduled before the workloads.
   priorityClassName: system-cluster-critical

@@ -29,7 +29,8 @@ spec:
         - name: JAVA_TOOL_OPTIONS # exit when out of memory: otherwise a thread could die and leave its groups unmanaged
           value: >-
             -XX:+ExitOnOutOfMemoryError -XX:MaxRAMPercentage=60 -XX:+UseSerialGC -XX:TieredStopAtLevel=1
-            -XX:MaxNewSize=20m -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 -Dio.netty.allocator.numDirectArenas=1
+            -XX:MaxNewSize=20m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=20 -XX:-ShrinkHeapInSteps
+            -Dio.netty.allocator.numDirectArenas=1
         - name: QUORATE_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
         - name: QUORATE_WATCH_NAMESPACES

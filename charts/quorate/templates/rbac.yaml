@@ -278,7 +278,7 @@ rules:
   resources: [jobs]
   verbs: [get, create, delete]
 - apiGroups: [""]
-  resources: [pods] # to find the node of a fencing Job's pod
+  resources: [pods] # to find the node of a fencing Job's pod, and to check the agents' tokens
   verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

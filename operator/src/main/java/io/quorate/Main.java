@@ -54,6 +54,7 @@ public final class Main {
         LOG.info("Starting the Quorate operator, version {}", Version.NUMBER);
 
         RequestLimits.configureProcess();
+        HeapLimiter.start();
         var clock = Clock.systemUTC();
         var client = Connection.to(Config.autoConfigure(null)).build();
         var api = new KubernetesApi(client, settings.namespace());

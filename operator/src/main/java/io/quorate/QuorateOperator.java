@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.OperatorException;
+import io.javaoperatorsdk.operator.api.config.Cloner;
 import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfigurationBuilder;
 import io.javaoperatorsdk.operator.processing.Controller;
@@ -120,7 +121,7 @@ public final class QuorateOperator implements AutoCloseable {
             overrider.withKubernetesClient(client).withCloseClientOnStop(false)
                     .withStopOnInformerErrorDuringStartup(false).withInformerStoppedHandler(this::deaf)
                     .withReconciliationTerminationTimeout(Duration.ofSeconds(5))
-                    .withExecutorService(Executors.newVirtualThreadPerTaskExecutor())
+                    .withExecutorService(Executors.newVirtualThreadPerTaskExecutor()).withResourceCloner(new NoCopies())
                     .withMetrics(ReconcileMetrics.with(new FinalizerErrorReporter(reporter)));
             settings.leaseName()
                     .ifPresent(name -> overrider.withLeaderElectionConfiguration(LeaderElectionConfigurationBuilder
@@ -294,5 +295,12 @@ public final class QuorateOperator implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** The reconcilers never modify the object that they are given, so JOSDK need not copy it through JSON for each reconciliation. */
+    private static final class NoCopies implements Cloner {
+
+        @Override
+        public <R extends HasMetadata> R clone(R object) { return object; }
     }
 }

@@ -11,6 +11,7 @@ import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.core.owners.OwnerSelection;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.record.Claim;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.NodeRecord;
@@ -41,6 +42,7 @@ import io.quorate.observe.workload.SharedVolumes;
 import io.quorate.port.Api;
 import io.quorate.port.ApiReader;
 import io.quorate.port.cache.CachingApi;
+import io.quorate.port.cache.SingleFlight;
 import io.quorate.port.objects.AgentCsiDriver;
 import io.quorate.record.GroupRecords;
 import io.quorate.record.NodeRecords;
@@ -49,6 +51,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +87,8 @@ public final class Observer {
     private final Function<String, Optional<String>> remediations;
     private final Agents agents;
     private final SharedVolumes sharedVolumes;
+    /** All groups of a node notice at once that its heartbeat is overdue. */
+    private final SingleFlight<Long> leaseReads;
 
     /**
      * @param live serves the gate check and the node loads, whose results all groups share
@@ -99,6 +104,7 @@ public final class Observer {
         this.clock = clock;
         this.heartbeats = heartbeats;
         podTimes = new PodTimes(heartbeats);
+        leaseReads = new SingleFlight<>(heartbeats::asking);
         this.groupRecords = groupRecords;
         this.nodeRecords = nodeRecords;
         this.gates = new GateCheck(live, heartbeats::asking);
@@ -119,7 +125,7 @@ public final class Observer {
             return Optional.empty();
         }
         var group = found.get();
-        var recorded = groupRecords.using(api).read(group);
+        var recorded = groupRecords.read(group, api.groupRecord(group, GroupRecords.name(name)));
         var record = recorded.value() instanceof Recorded.Present present ? present.record() : GroupRecord.EMPTY;
         var declared = declaration(group, record);
         var own = podReader.read(api, declared, record, recorded.uid(), optional);
@@ -132,7 +138,7 @@ public final class Observer {
                         own.wanted()),
                 () -> new NextPodReading.Forecast(List.of(), NextPods.UNKNOWN, Optional.empty()));
 
-        var seen = new Seen();
+        var seen = new Seen(declared.uid(), unusedOwners(declared, record, own.observed()));
         var fences = fences(api, record, optional);
         var methods = api.fencingMethods();
         var rooms = new RoomReading(api, loads, api.liveReadsSince());
@@ -141,11 +147,13 @@ public final class Observer {
                 record.instances().stream().map(Instance::podUid)).collect(Collectors.toSet());
         // A seal can come before a heartbeat is overdue. Only a read shows that the kubelet has not outlived the votes.
         record.unsettled(i -> record.held().isEmpty() && record.guards(i)).stream().map(Instance::node).distinct()
-                .filter(node -> heartbeats.isUnreadSince(node, api.liveReadsSince()))
+                .filter(node -> heartbeats.isUnreadSince(node, api.observedSince()))
                 .forEach(node -> readLease(api, node));
         for (var node : relevant(group, declared, record, own.observed())) {
             seen.sights.put(node, node(api, node, Fences.of(node, fences, uids), methods, seen, seeker, optional));
         }
+        record.held().map(claim -> seen.sights.get(claim.node()))
+                .ifPresent(active -> seen.sights.putAll(SharedOwners.marked(api, active, seen.sights.values())));
         // After the nodes: a stop is not overdue for a silence that has just ended.
         var sights = podTimes.withTimes(declared.key(), own.observed(), own.readAt(), own.readAtNanos(),
                 api.observedSince());
@@ -240,6 +248,27 @@ public final class Observer {
         private final Map<String, Node> nodes = new HashMap<>();
         private final Map<String, String> versions = new HashMap<>();
         private final List<String> unreadable = new ArrayList<>();
+        private final String groupUid;
+        private final Set<String> unusedOwners;
+
+        private Seen(String groupUid, Set<String> unusedOwners) {
+            this.groupUid = groupUid;
+            this.unusedOwners = unusedOwners;
+        }
+    }
+
+    /**
+     * Returns the owners on which the group has no claim, instance or pod. A group that may be leaving its owners has none, because it
+     * must see every reservation that it leaves behind.
+     */
+    private static Set<String> unusedOwners(Declaration declared, GroupRecord record, List<ObservedPod> pods) {
+        var ownersStay = !declared.deleting() && declared.pool().isEmpty()
+                && declared.nodes().containsAll(record.owners());
+        var unused = new HashSet<>(ownersStay ? declared.nodes() : List.<String>of());
+        record.claim().map(Claim::node).ifPresent(unused::remove);
+        record.instances().stream().map(Instance::node).forEach(unused::remove);
+        pods.forEach(p -> p.node().ifPresent(unused::remove));
+        return unused;
     }
 
     private static Set<String> relevant(ResourceGroup group, Declaration declared, GroupRecord record,
@@ -288,13 +317,20 @@ public final class Observer {
     }
 
     private void readLease(CachingApi api, String name) {
-        var asked = heartbeats.asking();
-        api.nodeLease(name).ifPresentOrElse(l -> heartbeats.read(l, asked), () -> heartbeats.missing(name, asked));
+        leaseReads.get(name, heartbeats.asking(), () -> {
+            var asked = heartbeats.asking();
+            api.nodeLease(name).ifPresentOrElse(l -> heartbeats.read(l, asked), () -> heartbeats.missing(name, asked));
+            return asked;
+        });
     }
 
-    private Optional<NodeRecord> record(Api api, String node, Seen seen) {
+    private Optional<NodeRecord> record(CachingApi api, String node, Seen seen) {
         try {
-            var record = nodeRecords.using(api).read(node);
+            var record = Optional.of(node).filter(seen.unusedOwners::contains)
+                    .map(n -> nodeRecords.read(n, api::latestNodeRecord))
+                    // A claim rests on the reservation, and is not conditional on the node record's version.
+                    .filter(latest -> latest.value().flatMap(r -> r.allocationOf(seen.groupUid)).isEmpty())
+                    .orElseGet(() -> nodeRecords.using(api).read(node));
             record.version().ifPresent(v -> seen.versions.put(node, v));
             return record.value();
         } catch (UnreadableRecord e) {

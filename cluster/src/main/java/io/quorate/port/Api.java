@@ -24,7 +24,7 @@ public interface Api extends ApiReader {
 
     void delete(Relocation relocation);
 
-    void create(NodeFence fence);
+    NodeFence create(NodeFence fence);
 
     /** Creates the ConfigMap and returns it as stored. */
     ConfigMap create(ConfigMap map);

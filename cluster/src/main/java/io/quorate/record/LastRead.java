@@ -25,7 +25,7 @@ final class LastRead<R> {
             return known.record();
         }
         var record = parse.get();
-        last.put(name, new Known<>(of, data, record));
+        last.put(name, new Known<>(of, Map.copyOf(data), record));
         return record;
     }
 

@@ -10,6 +10,7 @@ import io.quorate.port.Api;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** Node records: one ConfigMap for each owner node, in the operator's namespace. Every write is a compare-and-set. */
 public final class NodeRecords {
@@ -41,7 +42,12 @@ public final class NodeRecords {
      * @throws UnreadableRecord if it cannot be understood: the allocations of other groups must not be lost
      */
     public Versioned<Optional<NodeRecord>> read(String node) {
-        var map = api.configMap(namespace, PREFIX + node);
+        return read(node, api::configMap);
+    }
+
+    /** Like {@link #read(String)}, from another source of ConfigMaps by namespace and name. */
+    public Versioned<Optional<NodeRecord>> read(String node, BiFunction<String, String, Optional<ConfigMap>> source) {
+        var map = source.apply(namespace, PREFIX + node);
         if (map.isEmpty()) {
             last.gone(node);
         }

@@ -110,17 +110,24 @@ public final class Reporter {
     }
 
     boolean tell(Report report, ResourceGroup group) {
-        var written = write(StatusView.of(report, group, clock.instant()), group);
+        var moves = CompletedMoves.since(group, report);
+        // The summary of a move also says that the group is active again.
+        var written = write(StatusView.of(report, group, clock.instant()), group,
+                moves.isEmpty() ? Set.of() : Set.of("Active"));
         if (written) {
             FailoverMeter.count(report, group);
-            CompletedMoves.since(group, report)
-                    .forEach(move -> events.tell(group, move.action() == Decision.Action.Failover,
-                            CompletedMoves.reason(move), CompletedMoves.summary(move)));
+            moves.forEach(move -> events.tell(group, move.action() == Decision.Action.Failover,
+                    CompletedMoves.reason(move), CompletedMoves.summary(move)));
         }
         return written;
     }
 
-    private boolean write(ResourceGroupStatus next, ResourceGroup group) {
+    private void write(ResourceGroupStatus next, ResourceGroup group) {
+        write(next, group, Set.of());
+    }
+
+    /** @param reported the reasons of Ready that need no event, because another event covers them */
+    private boolean write(ResourceGroupStatus next, ResourceGroup group, Set<String> reported) {
         if (next.equals(group.getStatus())) {
             return false;
         }
@@ -130,7 +137,7 @@ public final class Reporter {
         changed.setSpec(group.getSpec());
         changed.setStatus(next);
         api.updateStatus(changed);
-        announce(before, next, group);
+        announce(before, next, group, reported);
         announceHeldPods(before, next, group);
         return true;
     }
@@ -141,7 +148,8 @@ public final class Reporter {
                 .filter(o -> NodeHealth.NO_NODE.reason().equals(o.reason())).map(OwnerStatus::node).toList();
     }
 
-    private void announce(ResourceGroupStatus before, ResourceGroupStatus next, ResourceGroup group) {
+    private void announce(ResourceGroupStatus before, ResourceGroupStatus next, ResourceGroup group,
+            Set<String> reported) {
         var missing = new ArrayList<>(missing(next));
         missing.removeAll(Optional.ofNullable(before).map(Reporter::missing).orElse(List.of()));
         if (!missing.isEmpty() && group.getSpec().nodes() != null) {
@@ -152,7 +160,7 @@ public final class Reporter {
                 .filter(c -> "Ready".equals(c.getType())).map(c -> c.getReason()).filter(Objects::nonNull)
                 .findFirst();
         next.conditions().stream().filter(c -> c.getType().equals("Ready") && !was.equals(Optional.of(c.getReason())))
-                .findFirst()
+                .filter(c -> !reported.contains(c.getReason())).findFirst()
                 .ifPresent(c -> events.tell(group, GRAVE.contains(c.getReason()) || isStalled(next), c.getReason(),
                         c.getMessage()));
     }

@@ -88,7 +88,8 @@ final class GivenNode {
             word(words[0], words.length > 1 ? words[1] : "");
         }
         var machine = exists ? machine() : new Machine("", "", "", "", "");
-        var room = new ObservedNode.Room(free, load, barriers, taints, softTaints);
+        var room = new ObservedNode.Room(free, load, barriers, taints, softTaints,
+                alsoListedBy.map(Set::of).orElse(Set.of()));
         var bare = new ObservedNode(name, exists, machine, heartbeat, exists && notReady.isZero(), notReady, cordoned,
                 remediation, outOfService, room, fences, fencer, Optional.empty());
         if (unrecorded || !listed() && recovery.isEmpty()) {

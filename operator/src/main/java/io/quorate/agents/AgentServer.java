@@ -6,6 +6,7 @@ import io.quorate.api.v1alpha1.Names;
 import io.quorate.port.Api;
 import io.quorate.port.SecretApi;
 import io.quorate.serving.CaBundleTarget;
+import io.quorate.serving.HandshakeFilter;
 import io.quorate.serving.SharedSecret;
 import io.quorate.serving.TlsServer;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +41,9 @@ public final class AgentServer {
      */
     public static TlsServer open(int port, String host, AgentSyncHandler handler, String namespace, Api api,
             SecretApi secrets, Clock clock) {
-        return new TlsServer(new TlsServer.Endpoint("QUORATE_AGENT_PORT", port, "/agents", handler, CA_CHECK_INTERVAL),
+        return new TlsServer(
+                new TlsServer.Endpoint("QUORATE_AGENT_PORT", port, "/agents", handler, CA_CHECK_INTERVAL,
+                        HandshakeFilter.forLeaderSearch(handler::isStandby)),
                 () -> caBundle(host, namespace, api), secrets, clock);
     }
 

@@ -71,6 +71,8 @@ public final class AgentSyncHandler implements HttpHandler {
         this.authenticator = authenticator;
     }
 
+    boolean isStandby() { return leader.get().isEmpty(); }
+
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         try (exchange) {

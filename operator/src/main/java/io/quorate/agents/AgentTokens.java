@@ -23,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authenticates agents by their ServiceAccount tokens. Each token is verified with a TokenReview, and a successful
- * result is cached under the token's SHA-256 hash for ten minutes, or until the token expires.
+ * Authenticates agents by their ServiceAccount tokens. A token is verified with a TokenReview, and a successful result is cached under the
+ * token's SHA-256 hash for ten minutes, or until the token expires. After a few reviews, a {@link TokenVerifier} takes over for the rest of
+ * the ten minutes, so that the number of requests does not grow with the number of agents.
  */
 public final class AgentTokens {
 
@@ -37,13 +38,20 @@ public final class AgentTokens {
     /** Keeps a flood of invalid tokens from reaching the API server. The requests that wait are bounded by the server's limits. */
     private static final int MAX_CONCURRENT_REVIEWS = 2;
 
+    /** In a small cluster, a snapshot would take more requests than it saves. */
+    static final int REVIEWS_BEFORE_SNAPSHOT = 8;
+
     private record CacheEntry(String node, Instant expiresAt) {}
+
+    /** The ten minutes that begin with a successful review. */
+    private record Period(Instant end, int reviews, Optional<TokenVerifier> verifier) {}
 
     private final AgentApi api;
     private final String agentUser;
     private final Clock clock;
     private final Map<String, CacheEntry> cache = new ConcurrentHashMap<>();
     private final Semaphore reviews = new Semaphore(MAX_CONCURRENT_REVIEWS, true);
+    private volatile Period period = new Period(Instant.MIN, 0, Optional.empty());
 
     /** @param namespace the namespace of the operator and its agents */
     public AgentTokens(AgentApi api, String namespace, Clock clock) {
@@ -63,13 +71,41 @@ public final class AgentTokens {
         if (cached != null && cached.expiresAt().isAfter(now)) {
             return Optional.of(cached.node());
         }
-        var node = reviewInTurn(token);
-        node.ifPresent(n -> {
-            cache.values().removeIf(entry -> !entry.expiresAt().isAfter(now));
-            var cacheEnd = now.plus(CACHE_TTL);
-            cache.put(hash, new CacheEntry(n, expiry(token).filter(cacheEnd::isAfter).orElse(cacheEnd)));
+        var verified = verify(token, now).or(() -> reviewInTurn(token, now));
+        verified.ifPresent(entry -> {
+            cache.values().removeIf(other -> !other.expiresAt().isAfter(now));
+            cache.put(hash, new CacheEntry(entry.node(),
+                    expiry(token).filter(entry.expiresAt()::isAfter).orElse(entry.expiresAt())));
         });
-        return node;
+        return verified.map(CacheEntry::node);
+    }
+
+    /** The result is as old as the snapshot that it rests on. */
+    private Optional<CacheEntry> verify(String token, Instant now) {
+        var current = period;
+        return current.verifier().filter(_ -> current.end().isAfter(now)).flatMap(verifier -> verifier.node(token, now))
+                .map(node -> new CacheEntry(node, current.end()));
+    }
+
+    /** Counts a successful review, and takes the period's snapshot when there have been enough of them. */
+    private synchronized void onReviewed(String token, Instant now) {
+        var current = period.end().isAfter(now) ? period : new Period(now.plus(CACHE_TTL), 0, Optional.empty());
+        var count = current.reviews() + 1;
+        // A snapshot that failed is retried after twice as many reviews.
+        var isDue = current.verifier().isEmpty() && count >= REVIEWS_BEFORE_SNAPSHOT && Integer.bitCount(count) == 1;
+        period = new Period(current.end(), count, isDue ? snapshot(token, now) : current.verifier());
+    }
+
+    private Optional<TokenVerifier> snapshot(String reviewedToken, Instant now) {
+        try {
+            return api.tokenKeys().flatMap(
+                    keys -> TokenVerifier.of(reviewedToken, AUDIENCE, keys, api.nodesOfPods(SERVICE_ACCOUNT), now));
+        } catch (ApiException e) {
+            LOG.info(
+                    "Cannot read the API server's token keys or the agents' pods; each agent's token gets a TokenReview: {}",
+                    e.getMessage());
+            return Optional.empty();
+        }
     }
 
     /** Reads the claim {@code exp} of a verified token, because a TokenReview does not report it. Empty if the token is not a JWT. */
@@ -88,7 +124,7 @@ public final class AgentTokens {
         }
     }
 
-    private Optional<String> reviewInTurn(String token) {
+    private Optional<CacheEntry> reviewInTurn(String token, Instant now) {
         try {
             reviews.acquire();
         } catch (InterruptedException _) {
@@ -96,7 +132,12 @@ public final class AgentTokens {
             return Optional.empty();
         }
         try {
-            return review(token);
+            // The snapshot may have been taken during the wait.
+            return verify(token, now).or(() -> {
+                var node = review(token);
+                node.ifPresent(_ -> onReviewed(token, now));
+                return node.map(n -> new CacheEntry(n, now.plus(CACHE_TTL)));
+            });
         } finally {
             reviews.release();
         }

@@ -92,6 +92,8 @@ public final class GroupEvaluator {
         private Requeue requeue = Requeue.TIMER;
         private OptionalLong lastStepAt = OptionalLong.empty();
         private boolean holdsPermit;
+        /** Whether the current reconciliation has made live reads. */
+        private boolean hasBegun;
 
         private TrackedGroup(ReconcileCache cache) {
             this.cache = cache;
@@ -120,6 +122,7 @@ public final class GroupEvaluator {
         try {
             return work.get();
         } finally {
+            group.hasBegun = false;
             if (group.holdsPermit) {
                 group.holdsPermit = false;
                 livePassPermits.release();
@@ -137,6 +140,9 @@ public final class GroupEvaluator {
                     ? Optional.<Decision>empty()
                     : evaluateCached(group, namespace, name, tolerance);
             if (cached.isPresent()) {
+                if (isReady(cached.get().plan()) || group.cache.isLivePassExpired()) {
+                    group.cache.settle();
+                }
                 return cached;
             }
             if (overdue) {
@@ -147,9 +153,13 @@ public final class GroupEvaluator {
                 group.cache.beginLiveAfterEvent();
             }
         } else if (group.cache.isLivePassExpired()) {
-            acquirePermit(group);
+            // A group that is in the middle of its steps does not queue behind those that have not begun.
+            if (!group.hasBegun) {
+                acquirePermit(group);
+            }
             group.cache.beginLive();
         }
+        group.hasBegun = true;
         return evaluateLive(group, namespace, name, tolerance);
     }
 
@@ -230,7 +240,7 @@ public final class GroupEvaluator {
 
     private boolean isDue(TrackedGroup group) { return nanoTime.getAsLong() - group.requeueAt >= 0; }
 
-    private static boolean isReady(Plan plan) {
+    static boolean isReady(Plan plan) {
         return plan.report().condition("Ready").answer() == Report.Answer.TRUE;
     }
 

@@ -38,6 +38,7 @@ public final class GroupLoop {
     private final NodeFenceReconciler fences;
     private final Optional<AgentRegistry> agents;
     private final ReconcileFailures failures;
+    private final StatusWriteLimiter statusWrites = new StatusWriteLimiter(System::nanoTime);
 
     /** @param agents is told of each group that was evaluated */
     public GroupLoop(GroupEvaluator looks, Actor actor, Reporter reporter, Events events, NodeFenceReconciler fences,
@@ -128,8 +129,16 @@ public final class GroupLoop {
             fences.waits(key, awaited);
             var error = stepFailure.map(StepFailure::error).or(reads::error).filter(_ -> !plan.released());
             var delay = looks.statusDelay(decision).filter(_ -> error.isEmpty());
-            var current = plan.released() || delay.isPresent()
-                    || report(withErrors(plan.report(), reads.error().isPresent()), decision);
+            var current = true;
+            if (!plan.released() && delay.isEmpty()) {
+                var report = withErrors(plan.report(), reads.error().isPresent());
+                if (error.isEmpty() && canWait(decision)) {
+                    delay = statusWrites.tryBegin();
+                    current = delay.isPresent() || reportInTurn(report, decision);
+                } else {
+                    current = report(report, decision);
+                }
+            }
             if (!decision.mode().isCached()) {
                 // The events of these fences may never come, so the group that waits for them reconciles them.
                 awaited.forEach(decision.mode() == ReadMode.LIVE ? fences::look : fences::lookIfTold);
@@ -138,6 +147,22 @@ public final class GroupLoop {
                 throw error.get();
             }
             return current ? Optional.of(delay.map(plan::within).orElse(plan)) : Optional.empty();
+        }
+
+        /** A live pass is limited by its permit, and a change of readiness is never postponed. */
+        private boolean canWait(Decision decision) {
+            var seen = decision.observation();
+            return decision.mode().isCached()
+                    && GroupEvaluator.isReady(decision.plan()) == Reporter.saysReady(seen.group())
+                    && !reporter.told(decision.plan().report(), seen);
+        }
+
+        private boolean reportInTurn(Report report, Decision decision) {
+            try {
+                return report(report, decision);
+            } finally {
+                statusWrites.end();
+            }
         }
 
         private Report withErrors(Report report, boolean readFailed) {

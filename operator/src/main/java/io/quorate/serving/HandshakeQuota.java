@@ -18,20 +18,24 @@ final class HandshakeQuota {
     private static final int MAX_SOURCES = 10_000;
 
     private final Supplier<Duration> clock;
+    private final Duration refillInterval;
     /** When each source's quota is full again. The source that was admitted longest ago comes first. */
     private final SequencedMap<String, Duration> fullAt = new LinkedHashMap<>();
 
     /** @param clock a monotonic clock */
-    HandshakeQuota(Supplier<Duration> clock) {
+    HandshakeQuota(Supplier<Duration> clock) { this(clock, REFILL_INTERVAL); }
+
+    HandshakeQuota(Supplier<Duration> clock, Duration refillInterval) {
         this.clock = clock;
+        this.refillInterval = refillInterval;
     }
 
     /** Takes one handshake from the source's quota, or returns false if none is left. */
     synchronized boolean tryAcquire(String source) {
         var now = clock.get();
         var previous = fullAt.getOrDefault(source, now);
-        var next = (previous.compareTo(now) > 0 ? previous : now).plus(REFILL_INTERVAL);
-        if (next.minus(now).compareTo(REFILL_INTERVAL.multipliedBy(BURST)) > 0) {
+        var next = (previous.compareTo(now) > 0 ? previous : now).plus(refillInterval);
+        if (next.minus(now).compareTo(refillInterval.multipliedBy(BURST)) > 0) {
             return false;
         }
         fullAt.putLast(source, next);
@@ -43,6 +47,6 @@ final class HandshakeQuota {
 
     /** Returns a handshake whose request has succeeded. */
     synchronized void refund(String source) {
-        fullAt.computeIfPresent(source, (_, time) -> time.minus(REFILL_INTERVAL));
+        fullAt.computeIfPresent(source, (_, time) -> time.minus(refillInterval));
     }
 }

@@ -28,6 +28,9 @@ public final class RequestLimits {
     /** Refunds the handshake with which the current request began, if it had one. */
     private static final ScopedValue<AtomicReference<Runnable>> REFUND = ScopedValue.newInstance();
 
+    /** What the {@link RequestQueue} said of the current request. */
+    private static final ScopedValue<Boolean> OVERLOADED = ScopedValue.newInstance();
+
     private final HttpServer server;
     private final Duration timeout;
     private final RequestBudget budget = new RequestBudget();
@@ -41,7 +44,12 @@ public final class RequestLimits {
     RequestLimits(HttpServer server, Duration timeout) {
         this.server = server;
         this.timeout = timeout;
-        server.setExecutor(exchange -> Thread.startVirtualThread(() -> run(exchange)));
+        var queue = new RequestQueue(() -> Duration.ofNanos(System.nanoTime()));
+        server.setExecutor(exchange -> {
+            var arrivedAt = queue.enter();
+            Thread.startVirtualThread(
+                    () -> ScopedValue.where(OVERLOADED, queue.leave(arrivedAt)).run(() -> run(exchange)));
+        });
     }
 
     /** Sets the limits that the JDK reads once per process. Call this before the first server is created. */
@@ -77,6 +85,11 @@ public final class RequestLimits {
         refundHandshake();
     }
 
+    /** Returns whether the current thread's request has waited long for a processor, behind many others. */
+    static boolean isOverloaded() {
+        return OVERLOADED.get();
+    }
+
     private static void refundHandshake() {
         if (REFUND.isBound()) {
             REFUND.get().getAndSet(() -> {}).run();
@@ -89,6 +102,7 @@ public final class RequestLimits {
      * @throws IllegalStateException if the client has used up its quota. The server then closes the connection
      */
     void beginHandshake(InetSocketAddress client) {
+
         var source = client.getAddress().getHostAddress();
         if (!handshakes.tryAcquire(source)) {
             throw new IllegalStateException("Too many connections from " + source + " have failed");

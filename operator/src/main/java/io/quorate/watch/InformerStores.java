@@ -7,6 +7,7 @@ import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfig
 import io.javaoperatorsdk.operator.processing.event.source.informer.TransformingItemStore;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.config.Settings;
+import io.quorate.port.objects.CompactObjects;
 import io.quorate.port.objects.ObjectTrimmer;
 import io.quorate.port.objects.PodTemplates;
 import java.util.function.UnaryOperator;
@@ -39,7 +40,7 @@ public final class InformerStores {
 
     /** A trimming store for a single informer. */
     static <R extends HasMetadata> ItemStore<R> trimming() {
-        return new TransformingItemStore<>(ObjectTrimmer::trim);
+        return store(ObjectTrimmer::trim);
     }
 
     /**
@@ -57,7 +58,11 @@ public final class InformerStores {
     }
 
     private static <R extends HasMetadata> ItemStore<R> transforming(Settings settings, UnaryOperator<R> trim) {
-        return settings.watched().size() > 1 ? null : new TransformingItemStore<>(trim);
+        return settings.watched().size() > 1 ? null : store(trim);
+    }
+
+    private static <R extends HasMetadata> ItemStore<R> store(UnaryOperator<R> trim) {
+        return new TransformingItemStore<>(object -> CompactObjects.freeze(trim.apply(object)));
     }
 
     private static <R extends HasMetadata> R identityOnly(R object) {

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * The difference between two versions of a node's record. All groups of a node write to this record, and most writes
  * concern only a few of them.
  *
- * @param stateChanged whether the node's state differs, its fence marker was cleared, or a version is absent or unreadable
+ * @param stateChanged whether the node's state differs, its fence marker was cleared, its last group has left, or a version is absent or
+ *            unreadable
  * @param allocations the allocations that are in only one of the two versions
  * @param unlisted the keys of the groups that the record no longer lists
  */
@@ -30,7 +31,9 @@ record NodeRecordChange(String node, boolean stateChanged, List<Allocation> allo
                 event.after().flatMap(NodeRecords::parse));
         var allocations = Stream.concat(onlyIn(records.before(), records.after(), NodeRecord::allocations),
                 onlyIn(records.after(), records.before(), NodeRecord::allocations));
-        return new NodeRecordChange(node, records.changes(NodeRecordChange::state) || isFenceMarkerCleared(records),
+        return new NodeRecordChange(node,
+                records.changes(NodeRecordChange::state) || isFenceMarkerCleared(records)
+                        || records.changes(r -> r.groups().isEmpty()),
                 allocations.toList(),
                 onlyIn(records.before(), records.after(), NodeRecord::groups).toList());
     }

@@ -13,7 +13,6 @@ import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.InDoubt;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.NodeFence;
-import io.quorate.api.v1alpha1.NodeFenceSpec;
 import io.quorate.api.v1alpha1.OwnerStatus;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
@@ -182,21 +181,31 @@ public final class Triggers {
                 .forEach(deferredGroups::add);
     }
 
-    /** The groups whose pods the fence covers are enqueued at once, and the other groups of its node by the next flush. */
+    /** The groups whose pods the fence covers are enqueued at once, and the other groups that read it by the next flush. */
     public void onFence(CacheEvent<NodeFence> event) {
-        Optional.ofNullable(event.latest().getSpec()).ifPresent(this::enqueueCovered);
-    }
-
-    private void enqueueCovered(NodeFenceSpec fence) {
+        var fence = event.latest().getSpec();
+        if (fence == null) {
+            return;
+        }
         var covers = Set.copyOf(Optional.ofNullable(fence.covers()).orElse(List.of()));
         var covered = groupsOn(fence.node())
                 .filter(g -> podsOf(g).anyMatch(p -> covers.contains(p.getMetadata().getUid()))).toList();
+        covered.stream().map(ResourceID::fromResource).forEach(enqueue);
         if (covered.isEmpty()) {
+            // An instance can be in doubt although its pod object is gone.
             enqueueGroupsOn(fence.node());
-        } else {
-            covered.stream().map(ResourceID::fromResource).forEach(enqueue);
+        } else if (concernsAllGroups(event, fence.node())) {
             deferredNodes.add(fence.node());
         }
+    }
+
+    /** A lost node has a fence for each of its groups. Only a few of these describe the node itself to the other groups. */
+    private boolean concernsAllGroups(CacheEvent<NodeFence> event, String node) {
+        var name = event.latest().getMetadata().getName();
+        var hasEnded = event.after().filter(Fences::isCarriedOut).isEmpty();
+        return hasEnded || event.versions().anyMatch(Fences::tried)
+                || Fences.of(node, cache.get().nodeFences(), Set.of()).stream()
+                        .anyMatch(f -> f.getMetadata().getName().equals(name));
     }
 
     private Stream<Pod> podsOf(ResourceGroup group) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenReviewStatus;
 import io.quorate.fixture.Manifests;
+import io.quorate.port.AgentApi;
 import io.quorate.port.ApiException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -16,8 +17,11 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,7 +36,10 @@ class AgentTokensTest {
     private final Map<String, String> reviews = new HashMap<>(Map.of("token", AGENT));
     private final List<String> reviewedAudiences = new ArrayList<>();
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-    private final AgentTokens tokens = new AgentTokens(this::review, "ops", new Clock() {
+    private final SignedTokens issuer = new SignedTokens();
+    private final Map<String, String> pods = new HashMap<>();
+    private Supplier<String> keys = issuer::keySet;
+    private final AgentTokens tokens = new AgentTokens(api(this::review), "ops", new Clock() {
         @Override
         public ZoneOffset getZone() { return ZoneOffset.UTC; }
 
@@ -49,6 +56,80 @@ class AgentTokensTest {
             throw new ApiException(0, false, "no answer", null);
         }
         return Manifests.read(reviews.get(token), TokenReviewStatus.class);
+    }
+
+    private AgentApi api(BiFunction<String, String, TokenReviewStatus> reviewer) {
+        return new AgentApi() {
+            @Override
+            public TokenReviewStatus review(String token, String audience) { return reviewer.apply(token, audience); }
+
+            @Override
+            public Optional<String> tokenKeys() { return Optional.of(keys.get()); }
+
+            @Override
+            public Map<String, String> nodesOfPods(String serviceAccount) { return Map.copyOf(pods); }
+        };
+    }
+
+    /** Returns the tokens of agents on the nodes w0, w1 and so on. */
+    private List<String> agents(int count) {
+        var all = IntStream.range(0, count).mapToObj(i -> issuer.of("pod-" + i)).toList();
+        for (var i = 0; i < count; i++) {
+            pods.put("pod-" + i, "w" + i);
+            reviews.put(all.get(i), AGENT.replace("w1", "w" + i));
+        }
+        return all;
+    }
+
+    private void assertAuthenticated(List<String> agents) {
+        IntStream.range(0, agents.size())
+                .forEach(i -> assertThat(tokens.authenticate(agents.get(i))).contains("w" + i));
+    }
+
+    @Test
+    void the_number_of_reviews_does_not_grow_with_the_number_of_agents() {
+        var agents = agents(40);
+
+        assertAuthenticated(agents);
+        now = now.plus(Duration.ofMinutes(10));
+        assertAuthenticated(agents);
+
+        assertThat(reviewedAudiences).hasSize(2 * AgentTokens.REVIEWS_BEFORE_SNAPSHOT);
+    }
+
+    @Test
+    void token_of_a_deleted_pod_is_rejected_ten_minutes_after_the_snapshot_that_had_the_pod() {
+        var agents = agents(20);
+        assertAuthenticated(agents.subList(0, 19));
+        reviews.put(agents.getLast(), "{authenticated: false, error: 'the pod is gone'}");
+
+        now = now.plus(Duration.ofMinutes(9));
+        assertThat(tokens.authenticate(agents.getLast())).isPresent();
+        now = now.plus(Duration.ofMinutes(1));
+        assertThat(tokens.authenticate(agents.getLast())).isEmpty();
+    }
+
+    @Test
+    void a_snapshot_that_failed_is_retried() {
+        keys = () -> {
+            keys = issuer::keySet;
+            throw new ApiException(429, false, "too many requests", null);
+        };
+
+        assertAuthenticated(agents(40));
+
+        assertThat(reviewedAudiences).hasSize(2 * AgentTokens.REVIEWS_BEFORE_SNAPSHOT);
+    }
+
+    @Test
+    void each_token_is_reviewed_where_the_keys_cannot_be_read() {
+        keys = () -> {
+            throw new ApiException(403, false, "forbidden", null);
+        };
+
+        assertAuthenticated(agents(20));
+
+        assertThat(reviewedAudiences).hasSize(20);
     }
 
     @Test
@@ -109,14 +190,14 @@ class AgentTokensTest {
     void cached_token_does_not_wait_for_a_flood_and_only_two_reviews_run_at_once() {
         var apiServerResponds = new CompletableFuture<Boolean>();
         var started = new AtomicInteger();
-        var flooded = new AgentTokens((token, _) -> {
+        var flooded = new AgentTokens(api((token, _) -> {
             if (token.equals("token")) {
                 return Manifests.read(AGENT, TokenReviewStatus.class);
             }
             started.incrementAndGet();
             apiServerResponds.join();
             return new TokenReviewStatus();
-        }, "ops", Clock.systemUTC());
+        }), "ops", Clock.systemUTC());
         assertThat(flooded.authenticate("token")).contains("w1");
         var flood = IntStream.range(0, 20)
                 .mapToObj(i -> Thread.startVirtualThread(() -> flooded.authenticate("wrong-" + i))).toList();

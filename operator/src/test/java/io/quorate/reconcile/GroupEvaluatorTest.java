@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The fixture is a group with one owner that waits for its first pod. */
 @EnableKubernetesMockClient(crud = true, https = false)
@@ -131,12 +132,29 @@ class GroupEvaluatorTest {
         assertThat(isCachedPass()).as("the live pass is resumed without a permit").isFalse();
 
         advanceSeconds(3);
+
         var newPass = CompletableFuture.supplyAsync(this::isCachedPass);
         Awaitility.await().until(permits::hasQueuedThreads);
         permits.release();
 
         assertThat(newPass.join()).isFalse();
         assertThat(permits.availablePermits()).as("the permit is released").isEqualTo(1);
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void a_pass_that_expires_between_two_steps_is_renewed_without_a_permit() throws InterruptedException {
+        permits.acquire();
+        pod("db-0");
+        informers.sync(client);
+
+        var renewed = evaluator.reconcile("shop", "db", () -> {
+            evaluator.evaluate("shop", "db", GroupEvaluator.Tolerance.none());
+            advanceSeconds(3);
+            return evaluator.evaluate("shop", "db", GroupEvaluator.Tolerance.none());
+        });
+
+        assertThat(renewed.orElseThrow().mode()).isEqualTo(ReadMode.LIVE);
     }
 
     /** The event that triggers a retry may be newer than the reads of the attempt that failed. */

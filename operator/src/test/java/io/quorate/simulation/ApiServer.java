@@ -160,13 +160,14 @@ final class ApiServer implements Api, FencingApi {
     public List<FencingMethod> fencingMethods() { return List.copyOf(methods.values()); }
 
     @Override
-    public void create(NodeFence fence) {
+    public NodeFence create(NodeFence fence) {
         var name = fence.getMetadata().getName();
         if (fences.containsKey(name)) {
             throw conflict("exists already: " + name);
         }
         fences.put(name, fence(fence.getMetadata().toBuilder().withUid(newUid("fence")).withGeneration(1L)
                 .withCreationTimestamp(now()), fence));
+        return fences.get(name);
     }
 
     private NodeFence fence(ObjectMetaBuilder meta, NodeFence like) {

@@ -172,7 +172,9 @@ final class Connection implements Api, FencingApi {
     public List<FencingMethod> fencingMethods() { return read("fencingMethods", server::fencingMethods); }
 
     @Override
-    public void create(NodeFence fence) { write(fence.getMetadata().getName(), () -> server.create(fence)); }
+    public NodeFence create(NodeFence fence) {
+        return answered(fence.getMetadata().getName(), () -> server.create(fence));
+    }
 
     @Override
     public ResourceGroup updateStatus(ResourceGroup group) {

@@ -1,8 +1,10 @@
 package io.quorate.simulation;
 
 import io.quorate.port.ApiException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -28,10 +30,16 @@ final class HealthyCluster {
     HealthyCluster() { this(1, false); }
 
     HealthyCluster(long seed, boolean agents) {
+        this(seed, Optional.of(Duration.ofSeconds(3 + Math.floorMod(seed, 8))).filter(_ -> agents));
+    }
+
+    /** @param hold the agents' hold; empty for a cluster without agents */
+    HealthyCluster(long seed, Optional<Duration> hold) {
         world = new World(new Random(seed), false);
-        if (agents) {
-            world.agents.enable();
-        }
+        hold.ifPresent(time -> {
+            world.agents.enable(time);
+            world.agents.installBeforeGroups();
+        });
         IntStream.rangeClosed(1, 3).forEach(i -> world.buy("n" + i));
         world.power.install();
         operator = new SimulatedOperator("one", world, new OperatorClock(() -> world.millis, 0, 1),

@@ -42,13 +42,20 @@ final class NodeAgents {
 
     /** Makes this a schedule with agents. */
     void enable() {
-        timing = Optional.of(LeaseTiming.of(Duration.ofSeconds(3 + random.nextInt(8))));
+        enable(Duration.ofSeconds(3 + random.nextInt(8)));
+    }
+
+    void enable(Duration hold) {
+        timing = Optional.of(LeaseTiming.of(hold));
         world.tell(() -> "there are agents, with " + timing.orElseThrow());
         if (random.nextInt(4) > 0) {
-            install();
-            // The agents were installed before the groups were created.
-            world.server.waiting = true;
+            installBeforeGroups();
         }
+    }
+
+    void installBeforeGroups() {
+        install();
+        world.server.waiting = true;
     }
 
     String leader() { return leader; }

@@ -29,11 +29,15 @@ class TriggersTest {
 
     private final Map<String, ResourceGroup> groups = new TreeMap<>();
     private final List<Pod> pods = new ArrayList<>();
+    private final List<NodeFence> fences = new ArrayList<>();
     private final List<String> enqueued = new ArrayList<>();
-    /** The triggers read only pods from this cache. */
+    /** The triggers read only pods and fences from this cache. */
     private final InformerCache cache = (InformerCache) Proxy.newProxyInstance(InformerCache.class.getClassLoader(),
-            new Class<?>[]{InformerCache.class}, (_, _, arguments) -> pods.stream()
-                    .filter(p -> p.getMetadata().getLabels().containsValue(arguments[1])).toList());
+            new Class<?>[]{InformerCache.class},
+            (_, method, arguments) -> method.getName().equals("nodeFences")
+                    ? fences
+                    : pods.stream()
+                            .filter(p -> p.getMetadata().getLabels().containsValue(arguments[1])).toList());
     private final Triggers triggers = new Triggers(new FakeGroupCache(groups.values()), () -> cache,
             id -> enqueued.add(id.getName()));
 
@@ -100,10 +104,36 @@ class TriggersTest {
     @Test
     void a_fence_enqueues_the_group_that_it_covers_at_once_and_the_others_at_the_next_flush() {
         pods.add(pod("b", ""));
-        triggers.onFence(CacheEvent.added(fence("pod-of-b")));
+        fences.add(fence("pod-of-b"));
+        triggers.onFence(CacheEvent.added(fences.getFirst()));
         assertThat(enqueued).containsExactly("b");
         triggers.flushDeferred();
         assertThat(enqueued).containsExactlyInAnyOrder("b", "a", "b");
+    }
+
+    /** Otherwise the work for a lost node would grow with the square of its groups. */
+    @Test
+    void a_further_fence_of_the_same_boot_enqueues_only_the_group_that_it_covers() {
+        pods.add(pod("b", ""));
+        fences.addAll(List.of(fence("pod-of-a"), fence("pod-of-b")));
+
+        triggers.onFence(CacheEvent.added(fences.getLast()));
+        triggers.flushDeferred();
+
+        assertThat(enqueued).containsExactly("b");
+    }
+
+    @Test
+    void a_node_record_that_loses_its_last_group_enqueues_the_groups_that_must_take_it_over() {
+        var listed = nodeRecord("up", "");
+        var unlisted = nodeRecord("up", "");
+        listed.getData().put("groups", "[\"shop/gone\"]");
+        unlisted.getData().put("groups", "[]");
+
+        triggers.onNodeRecord(CacheEvent.updated(listed, unlisted));
+        triggers.flushDeferred();
+
+        assertThat(enqueued).contains("a", "b");
     }
 
     @Test
@@ -245,7 +275,10 @@ class TriggersTest {
     }
 
     private static NodeFence fence(String covers) {
-        return Manifests.read("{metadata: {name: f}, spec: {node: w2, bootID: b, covers: [" + covers + "]}}",
+        return Manifests.read(
+                "{metadata: {name: f-" + covers
+                        + ", creationTimestamp: '2026-01-01T00:00:00Z'}, spec: {node: w2, bootID: b, covers: [" + covers
+                        + "]}}",
                 NodeFence.class);
     }
 

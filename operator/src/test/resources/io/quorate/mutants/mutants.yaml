@@ -420,7 +420,8 @@
 - {rule: a node status without a relevant change triggers no group, file: watch/Triggers.java, find: "if (event.changes(Triggers::planInputs))", replace: "if (true)"}
 - {rule: a reboot triggers the groups of the node, file: watch/Triggers.java, find: "List.of(Nodes.machine(node), Nodes.ready(node),", replace: "List.of(Nodes.ready(node),"}
 - {rule: a taint triggers the groups of the node, file: watch/Triggers.java, find: "getLabels()), taints,", replace: "getLabels()),"}
-- {rule: a fence triggers the groups that wait for it, file: watch/Triggers.java, find: ".ifPresent(this::enqueueCovered)", replace: ".ifPresent(_ -> {})"}
+- {rule: a fence triggers the groups that wait for it, file: watch/Triggers.java, find: "covered.stream().map(ResourceID::fromResource).forEach(enqueue);", replace: ""}
+- {rule: the first fence of a node triggers its other groups, file: watch/Triggers.java, find: "if (concernsAllGroups(event, fence.node()))", replace: "if (false)"}
 - {rule: a new state in a node record triggers the groups of the node, file: watch/Triggers.java, find: "if (change.stateChanged())", replace: "if (false)"}
 - {rule: a changed allocation triggers the groups that it keeps away, file: watch/Triggers.java, find: "change.excludedGroups().forEach(deferredGroups::add);", replace: ""}
 - {rule: a relabelled pod triggers its former group, file: watch/Triggers.java, find: "event.versions().flatMap(p -> groupOf(p)", replace: "Stream.of(event.latest()).flatMap(p -> groupOf(p)"}
@@ -566,12 +567,17 @@
 - {rule: an object that the informer lacks counts as changed, file: port/cache/SharedReads.java, find: ".orElse(true)", replace: ".orElse(false)"}
 - {rule: a live pass reads the group live, file: port/cache/CachingReader.java, find: "mode.isCached() ? withOwnWrites(ResourceGroup.class", replace: "true ? withOwnWrites(ResourceGroup.class"}
 - {rule: a live pass reads records live, file: port/cache/CachingReader.java, find: "mode.isCached() ? withOwnWrites(ConfigMap.class", replace: "true ? withOwnWrites(ConfigMap.class"}
+- {rule: only a pass after an event takes a node record from the informer, file: port/cache/CachingReader.java, find: ".filter(_ -> mode == ReadMode.LIVE_AFTER_EVENT)", replace: ""}
+- {rule: only a new group is assumed to have no record, file: port/cache/CachingReader.java, find: "&& SharedReads.isNew(group)", replace: ""}
+- {rule: a workload comes from the informer only with the pods that it made, file: port/cache/CachingReader.java, find: "&& hasCurrentPods", replace: ""}
+- {rule: a token is verified only under its own service account, file: agents/TokenVerifier.java, find: ".filter(account::equals)", replace: ""}
+- {rule: a verified token is cached no longer than the snapshot, file: agents/AgentTokens.java, find: "new CacheEntry(node, current.end())", replace: "new CacheEntry(node, now.plus(CACHE_TTL))"}
 - {rule: a live pass reads nodes live, file: port/cache/CachingReader.java, find: "mode.isCached() ? informers().node(name)", replace: "true ? informers().node(name)"}
 - {rule: a live pass lists pods live, file: port/cache/CachingReader.java, find: "byGroup && mode.isCached()", replace: "byGroup"}
 - {rule: a live pass finds a pod without the group label, file: port/cache/CachingReader.java, find: "if (mode.isCached()) { return Optional.empty();", replace: "if (true) { return Optional.empty();"}
 - {rule: a live pass lists fences live, file: port/cache/CachingReader.java, find: "mode == ReadMode.LIVE ? list(", replace: "false ? list("}
-- {rule: a live pass after an event reads a single fence live, file: port/cache/CachingReader.java, find: "mode == ReadMode.LIVE_AFTER_EVENT", replace: "false"}
-- {rule: a created fence makes the fence list live, file: port/cache/ReconcileCache.java, find: "if (mode == ReadMode.LIVE_AFTER_EVENT)", replace: "if (false)"}
+- {rule: a live pass after an event reads a single fence live, file: port/cache/CachingReader.java, find: "return mode == ReadMode.LIVE_AFTER_EVENT ?", replace: "return false ?"}
+- {rule: a created fence is listed before the informer has it, file: port/cache/CachingApi.java, find: "cache.onFenceCreated(created);", replace: ""}
 - {rule: a shared fence list is newer than the created fence, file: port/cache/ReconcileCache.java, find: "freshness = freshness.withFences(nanoTime.getAsLong());", replace: ""}
 - {rule: a shared node read is newer than the pod deletion, file: port/cache/ReconcileCache.java, find: "freshness = freshness.withNodes(nanoTime.getAsLong());", replace: ""}
 - {rule: a node is read after each new status of its deleted pod, file: port/cache/DeletedPods.java, find: "&& earlier.status().equals(status)", replace: ""}
@@ -653,7 +659,7 @@
 - {rule: a second machine with the same name does not represent the node, file: agents/AgentSyncHandler.java, find: "if (rejection.isEmpty()) {", replace: "if (true) {"}
 - {rule: the token of another user is rejected, file: agents/AgentTokens.java, find: ".filter(u -> agentUser.equals(u.getUsername()))", replace: ""}
 - {rule: a token for another audience is rejected, file: agents/AgentTokens.java, find: ".filter(_ -> status.getAudiences().contains(AUDIENCE))", replace: ""}
-- {rule: a token is not cached beyond its expiry, file: agents/AgentTokens.java, find: "expiry(token).filter(cacheEnd::isAfter).orElse(cacheEnd)", replace: "cacheEnd"}
+- {rule: a token is not cached beyond its expiry, file: agents/AgentTokens.java, find: "expiry(token).filter(entry.expiresAt()::isAfter).orElse(entry.expiresAt())", replace: "entry.expiresAt()"}
 - {rule: each pair of members has its own key, file: agents/PairKeys.java, find: "name(self), name(peer)", replace: '"", ""'}
 - {rule: a pair key is exclusive only if the peer has it, file: agents/PairKeys.java, find: "hasPairKeys.test(peer)", replace: "true"}
 - {rule: a flood displaces only its own requests, file: serving/RequestBudget.java, find: "return oldest.get(heaviest);", replace: "return requests.getFirst();"}

@@ -1,10 +1,10 @@
 package io.quorate.observe.capacity;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.quorate.observe.workload.PodReading;
 import io.quorate.observe.workload.PodRequests;
 import io.quorate.port.Api;
 import io.quorate.port.ApiException;
@@ -115,14 +115,12 @@ public final class AdmissionDryRuns {
         }
     }
 
-    /** Some policies forbid pods without a controller, so the probe names that of the running pod. */
     private static Pod probe(Pod next, Pod running) {
-        var owners = running.getMetadata().getOwnerReferences().stream()
-                .map(owner -> new OwnerReferenceBuilder(owner).withBlockOwnerDeletion(null).build()).toList();
+
         var labels = new HashMap<>(running.getMetadata().getLabels());
         labels.putAll(next.getMetadata().getLabels());
         return new PodBuilder(next).editMetadata().withName("quorate-next-pod").withLabels(labels)
-                .withOwnerReferences(owners).endMetadata().build();
+                .withOwnerReferences(PodReading.ownersForDryRun(running)).endMetadata().build();
     }
 
     private boolean losesPin(Pod running) {

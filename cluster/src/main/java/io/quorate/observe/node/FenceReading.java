@@ -25,7 +25,6 @@ import io.quorate.port.FencingApi;
 import io.quorate.port.cache.SingleFlight;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,10 +35,6 @@ public final class FenceReading {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     /** By its defaults Self Node Remediation takes a node for rebooted after 180 s, and with 50 workers after 318 s. */
     private static final Duration OF_OTHERS = Duration.ofMinutes(7);
-
-    private static final Comparator<NodeFence> OLDEST_FIRST = Comparator
-            .<NodeFence, String>comparing(f -> f.getMetadata().getCreationTimestamp())
-            .thenComparing(f -> f.getMetadata().getName());
 
     private final FencingApi api;
     private final Clock clock;
@@ -175,7 +170,7 @@ public final class FenceReading {
         var running = beside.stream()
                 .filter(f -> Fences.attempts(f).stream().anyMatch(a -> a.result() == Result.Running));
         var first = beside.stream().filter(f -> sameBoot(f, fence) && sameOperator(f, fence) && Fences.undecided(f))
-                .filter(f -> OLDEST_FIRST.compare(f, fence) < 0).sorted(OLDEST_FIRST);
+                .filter(f -> Fences.OLDEST_FIRST.compare(f, fence) < 0).sorted(Fences.OLDEST_FIRST);
         return Stream.concat(running, first).map(f -> f.getMetadata().getName()).findFirst();
     }
 

@@ -45,6 +45,10 @@ public final class Fences {
     private static final Set<ObservedFence.State> CARRIED_OUT = EnumSet.of(ObservedFence.State.RUNNING,
             ObservedFence.State.SUCCEEDED);
 
+    static final Comparator<NodeFence> OLDEST_FIRST = Comparator
+            .<NodeFence, String>comparing(f -> f.getMetadata().getCreationTimestamp())
+            .thenComparing(f -> f.getMetadata().getName());
+
     private Fences() {}
 
     /**
@@ -53,10 +57,15 @@ public final class Fences {
      */
     public static List<NodeFence> of(String node, List<NodeFence> all, Set<String> pods) {
         var boots = new HashSet<String>();
-        return all.stream().filter(f -> f.getSpec() != null && node.equals(f.getSpec().node()))
+        return all.stream().filter(f -> f.getSpec() != null && node.equals(f.getSpec().node())).sorted(OLDEST_FIRST)
                 .filter(f -> f.getSpec().attestation() != null || covers(f, pods) || tried(f)
-                        || CARRIED_OUT.contains(state(condition(f))) && boots.add(f.getSpec().bootId()))
+                        || isCarriedOut(f) && boots.add(f.getSpec().bootId()))
                 .toList();
+    }
+
+    /** Returns whether the fence is in progress or has succeeded. */
+    public static boolean isCarriedOut(NodeFence fence) {
+        return CARRIED_OUT.contains(state(condition(fence)));
     }
 
     private static boolean covers(NodeFence fence, Set<String> pods) {

@@ -1,7 +1,6 @@
 package io.quorate.observe.workload;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
@@ -124,7 +123,7 @@ public final class GateCheck {
             }
             // Another rule's rejection says nothing about the gate. Quotas come last, though, so the chart's policy would have answered.
             // A pod that has passed the gate is a weaker sign. It counts only against policies, which may answer before the chart's.
-            var passed = !e.getMessage().contains("admission webhook") && pods.stream().anyMatch(HeldRollout::wasGated);
+            var passed = !e.getMessage().contains("admission webhook") && pods.stream().anyMatch(PodReading::wasGated);
             var known = (seen || passed || pods.stream().anyMatch(PodReading::gated))
                     && !QUOTA.matcher(e.getMessage()).find();
             return known || failed(e) && e.getMessage().contains(WEBHOOK)
@@ -164,13 +163,11 @@ public final class GateCheck {
     private static Pod probeLike(Pod pod) {
         var annotations = new HashMap<>(Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of()));
         annotations.keySet().removeAll(List.of(Names.EPOCH, Names.GROUP_UID, Names.RECORD_UID));
-        // Some policies forbid pods without a controller. Blocking the owner's deletion would need a further permission.
-        var owners = pod.getMetadata().getOwnerReferences().stream()
-                .map(owner -> new OwnerReferenceBuilder(owner).withBlockOwnerDeletion(null).build()).toList();
+
         var probe = new Pod();
         probe.setMetadata(new ObjectMetaBuilder().withNamespace(pod.getMetadata().getNamespace()).withName(PROBE)
                 .addToLabels(pod.getMetadata().getLabels()).addToLabels(Names.GROUP_LABEL, PROBE)
-                .withAnnotations(annotations).withOwnerReferences(owners).build());
+                .withAnnotations(annotations).withOwnerReferences(PodReading.ownersForDryRun(pod)).build());
         probe.setSpec(new PodSpecBuilder(pod.getSpec()).withNodeName(null).withSchedulingGates(List.of())
                 .withEphemeralContainers(List.of()).build());
         return probe;

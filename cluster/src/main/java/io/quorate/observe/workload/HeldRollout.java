@@ -1,7 +1,5 @@
 package io.quorate.observe.workload;
 
-import io.fabric8.kubernetes.api.model.Affinity;
-import io.fabric8.kubernetes.api.model.NodeAffinity;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
@@ -48,7 +46,7 @@ final class HeldRollout {
      * permission to read earlier revisions, but a pod that was gated proves that its template had the label.
      */
     static Optional<String> problem(StatefulSet set, List<Pod> pods) {
-        return revision(set).isEmpty() && partition(set) > 0 && !pods.stream().allMatch(HeldRollout::wasGated)
+        return revision(set).isEmpty() && partition(set) > 0 && !pods.stream().allMatch(PodReading::wasGated)
                 ? Optional.of("StatefulSet " + set.getMetadata().getName()
                         + ": spec.updateStrategy.rollingUpdate.partition is " + partition(set) + CONSEQUENCE
                         + "set updateStrategy: {type: OnDelete, rollingUpdate: null}, which does not restart the pod")
@@ -66,16 +64,5 @@ final class HeldRollout {
     private static int partition(StatefulSet set) {
         return Optional.ofNullable(set.getSpec().getUpdateStrategy()).map(StatefulSetUpdateStrategy::getRollingUpdate)
                 .map(RollingUpdateStatefulSetStrategy::getPartition).orElse(0);
-    }
-
-    /**
-     * Returns whether the pod is or was gated. When the operator removes the gate, it pins the pod to a node name with an
-     * affinity.
-     */
-    static boolean wasGated(Pod pod) {
-        return PodReading.gated(pod) || Optional.ofNullable(pod.getSpec().getAffinity()).map(Affinity::getNodeAffinity)
-                .map(NodeAffinity::getRequiredDuringSchedulingIgnoredDuringExecution).stream()
-                .flatMap(s -> s.getNodeSelectorTerms().stream()).flatMap(t -> t.getMatchFields().stream())
-                .anyMatch(f -> "In".equals(f.getOperator()));
     }
 }

@@ -1,10 +1,14 @@
 package io.quorate.observe.workload;
 
+import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import io.fabric8.kubernetes.api.model.NodeAffinity;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSchedulingGate;
 import io.quorate.api.v1alpha1.Names;
@@ -232,5 +236,25 @@ public final class PodReading {
     private static int restarts(Pod pod) {
         return restartable(pod)
                 .mapToInt(c -> Objects.requireNonNullElse(c.getRestartCount(), 0)).sum();
+    }
+
+    /**
+     * Returns whether the pod is or was gated. When the operator removes the gate, it pins the pod to a node name with an
+     * affinity.
+     */
+    static boolean wasGated(Pod pod) {
+        return gated(pod) || Optional.ofNullable(pod.getSpec().getAffinity()).map(Affinity::getNodeAffinity)
+                .map(NodeAffinity::getRequiredDuringSchedulingIgnoredDuringExecution).stream()
+                .flatMap(s -> s.getNodeSelectorTerms().stream()).flatMap(t -> t.getMatchFields().stream())
+                .anyMatch(f -> "In".equals(f.getOperator()));
+    }
+
+    /**
+     * Returns the pod's owner references for a dry run of a similar pod, because some policies forbid pods without a controller. They do
+     * not block the owner's deletion, which would need a further permission.
+     */
+    public static List<OwnerReference> ownersForDryRun(Pod pod) {
+        return pod.getMetadata().getOwnerReferences().stream()
+                .map(owner -> new OwnerReferenceBuilder(owner).withBlockOwnerDeletion(null).build()).toList();
     }
 }

@@ -87,9 +87,10 @@ public final class CachingApi extends CachingReader implements Api {
     }
 
     @Override
-    public void create(NodeFence fence) {
-        write(() -> live.create(fence));
-        cache.onFenceCreated();
+    public NodeFence create(NodeFence fence) {
+        var created = write(() -> live.create(fence));
+        cache.onFenceCreated(created);
+        return created;
     }
 
     /** Discards all results, because the workload's controller reacts immediately. */

@@ -43,6 +43,8 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
     final SharedReads shared;
     final Api live;
     private final ReadMode mode;
+    /** Whether the informer has the same pods of the group as the live list, and so probably also the workloads that made them. */
+    private boolean hasCurrentPods;
 
     CachingReader(ReadMode mode, ReconcileCache cache, SharedReads shared) {
         this.mode = mode;
@@ -69,6 +71,11 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
         return informers().controlPlaneNodes();
     }
 
+    /** Returns a group from the informer cache, in every mode. */
+    public Optional<ResourceGroup> cachedGroup(String namespace, String name) {
+        return informers().group(namespace, name);
+    }
+
     /** Lists all nodes. Always served from the informer cache. */
     public Stream<Node> cachedNodes() {
         return informers().allNodes();
@@ -76,7 +83,7 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
 
     /** Lists all NodeFences. Always served from the informer cache. */
     public List<NodeFence> cachedNodeFences() {
-        return Unreadable.without(informers().nodeFences());
+        return cache.ownWrites().withCreatedFences(Unreadable.without(informers().nodeFences()));
     }
 
     /** Reads a NodeFence from the API server, in every mode. */
@@ -103,6 +110,35 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
                         .or(() -> shared.nodeRecords.latest(name))
                 : shared.nodeRecords.liveSince(name, liveReadsSince())
                         .or(() -> get(ConfigMap.class, namespace, name, () -> fetchConfigMap(namespace, name)));
+    }
+
+    /**
+     * Like {@link #configMap}, but {@link ReadMode#LIVE_AFTER_EVENT} accepts the latest known version. Use this only for a node on
+     * which the group has nothing: no proof rests on that record, and a reservation on a stale one fails.
+     */
+    public Optional<ConfigMap> latestNodeRecord(String namespace, String name) {
+        return shared.nodeRecords.latest(name).filter(_ -> mode == ReadMode.LIVE_AFTER_EVENT)
+                .or(() -> configMap(namespace, name));
+    }
+
+    /**
+     * Like {@link #configMap}, but {@link ReadMode#LIVE_AFTER_EVENT} takes the informer's word that a new group has no record, unless an operator has put its finalizer on a pod. The
+     * plan then creates the record, which fails if it exists.
+     */
+    public Optional<ConfigMap> groupRecord(ResourceGroup group, String name) {
+        var namespace = group.getMetadata().getNamespace();
+        var seemsNew = mode == ReadMode.LIVE_AFTER_EVENT && SharedReads.isNew(group) && !group.isMarkedForDeletion()
+                && informers().groupRecord(namespace, name).isEmpty()
+                && cache.results().get(new CacheKey(ConfigMap.class, namespace, name)).isEmpty();
+        if (seemsNew) {
+            var pods = podsWithLabels(namespace, Map.of(Names.GROUP_LABEL, group.getMetadata().getName()));
+            if (pods.stream().noneMatch(pod -> pod.hasFinalizer(Names.STOP_PROOF))) {
+                return get(ConfigMap.class, namespace, name, Optional::empty);
+            }
+            // A record must be read before the pods.
+            cache.results().invalidate(key -> key.is(Pod.class));
+        }
+        return configMap(namespace, name);
     }
 
     private Optional<ConfigMap> fetchConfigMap(String namespace, String name) {
@@ -145,6 +181,8 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
             cache.results().onGroupPodsListed(pods);
             if (!mode.isCached()) {
                 cache.onLiveGroupPods(pods);
+                hasCurrentPods = ReadResults.uids(pods)
+                        .equals(ReadResults.uids(informers().pods(namespace, labels.get(Names.GROUP_LABEL))));
             }
         }
         return pods;
@@ -188,7 +226,7 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
     private <T extends HasMetadata> Optional<T> workload(Class<T> kind, String namespace, String name,
             Supplier<Optional<T>> fetch) {
         return get(kind, namespace, name,
-                () -> mode.isCached()
+                () -> mode.isCached() || mode == ReadMode.LIVE_AFTER_EVENT && hasCurrentPods
                         ? informers().workload(kind, namespace, name).or(fetch)
                         : orCached(fetch, kind, namespace, name));
     }

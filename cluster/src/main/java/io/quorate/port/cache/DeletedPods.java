@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Tracks when each deleted pod of a group was first read with its current status, so that its Node is read after that. An older
@@ -34,7 +33,7 @@ final class DeletedPods {
 
     /** Forgets all other pods. */
     void retain(List<Pod> pods) {
-        byUid.keySet().retainAll(pods.stream().map(p -> p.getMetadata().getUid()).collect(Collectors.toSet()));
+        byUid.keySet().retainAll(ReadResults.uids(pods));
     }
 
     /** Returns the time after which a request for the node must have been sent: {@code since}, or later if a pod requires it. */

@@ -19,7 +19,6 @@ package io.quorate.port.cache;
  * any               LIVE              beginLive            the pass expired, a write failed, or a waiting group is due
  * either cached     LIVE_AFTER_EVENT  beginLiveAfterEvent  a cached pass found work to do
  * CACHED_RESUMABLE  LIVE_AFTER_EVENT  tryResumeLive        the same, and the last live pass has not expired
- * LIVE_AFTER_EVENT  LIVE              onFenceCreated       the informer does not have the new NodeFence yet
  * either live       CACHED_RESUMABLE  endLive(true)        no step is left, but more are expected soon
  * either live       CACHED            endLive(false)       no step is left
  * either cached     CACHED            resync               the group's requeue time has come
@@ -31,9 +30,9 @@ public enum ReadMode {
     LIVE,
 
     /**
-     * Like {@link #LIVE}, with two savings. The list of NodeFences comes from the informer cache, while a single NodeFence, on
-     * which a proof may rest, is still read live. And the pass reuses the results of the cached pass just before it: the
-     * workloads, which came from the informer cache, and the objects that the cached pass had to read live.
+     * Like {@link #LIVE}, except that these come from the informer caches: the list of NodeFences, while a single NodeFence on which a
+     * proof may rest is still read live; the records of owners on which the group has nothing; that a new group has no record; and the workloads, if the informer has
+     * the same pods as the live list. The pass also reuses what the cached pass just before it had to read live.
      */
     LIVE_AFTER_EVENT,
 

@@ -41,11 +41,15 @@ final class ReadResults {
 
     /** Drops workloads and unwatched objects if the group has other pods than before, because these may have changed too. */
     void onGroupPodsListed(List<Pod> pods) {
-        var uids = pods.stream().map(p -> p.getMetadata().getUid()).collect(Collectors.toSet());
+        var uids = uids(pods);
         if (!uids.equals(groupPodUids)) {
             invalidate(key -> !key.isWatched());
             groupPodUids = uids;
         }
+    }
+
+    static Set<String> uids(List<Pod> pods) {
+        return pods.stream().map(p -> p.getMetadata().getUid()).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Finds a pod in the result of any earlier get or list request. */

@@ -100,6 +100,12 @@ public final class ReconcileCache {
         }
     }
 
+    /** Drops what only a live pass could reuse. An idle group would otherwise keep its own copies of its pods and nodes. */
+    public void settle() {
+        endLive(false);
+        beginCachedPass();
+    }
+
     /**
      * Makes the next cached pass read the kinds without an informer again.
      *
@@ -111,13 +117,11 @@ public final class ReconcileCache {
         freshness = freshness.withNodes(nanoTime.getAsLong() - maxAge.toNanos());
     }
 
-    /** Makes the next list of NodeFences a live read, because the informer does not have the new NodeFence yet. */
-    void onFenceCreated() {
+    /** Makes the following lists of NodeFences contain a new one, which neither the informer nor an earlier request has. */
+    void onFenceCreated(NodeFence fence) {
         results.invalidate(key -> key.is(NodeFence.class));
         freshness = freshness.withFences(nanoTime.getAsLong());
-        if (mode == ReadMode.LIVE_AFTER_EVENT) {
-            mode = ReadMode.LIVE;
-        }
+        ownWrites.addCreated(fence);
     }
 
     /**

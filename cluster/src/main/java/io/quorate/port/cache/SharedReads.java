@@ -43,7 +43,12 @@ public final class SharedReads {
     /** Returns whether the informer has the group, and no operator has written its status yet. */
     public boolean isNewGroup(String namespace, String name) {
         return informers.get().group(namespace, name)
-                .filter(g -> g.getStatus() == null || g.getStatus().observedGeneration() == null).isPresent();
+                .filter(SharedReads::isNew).isPresent();
+    }
+
+    static boolean isNew(ResourceGroup group) {
+        var status = group.getStatus();
+        return status == null || status.observedGeneration() == null && status.epoch() == null;
     }
 
     /** Returns whether the caches hold a newer version of an object, or none. Other kinds than these always count as changed. */

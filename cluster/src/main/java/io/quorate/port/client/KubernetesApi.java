@@ -49,6 +49,7 @@ import io.quorate.port.objects.ObjectTrimmer;
 import io.quorate.port.objects.OperatorScope;
 import io.quorate.port.objects.Unreadable;
 import java.net.HttpURLConnection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +60,7 @@ import java.util.function.Supplier;
 public final class KubernetesApi implements Api, FencingApi, AdmissionApi, SecretApi, AgentApi, ValidatingWebhookApi {
 
     private static final String LEASES = "kube-node-lease";
+    private static final long PAGE_SIZE = 250;
 
     private final KubernetesClient client;
     private final String operator;
@@ -217,8 +219,8 @@ public final class KubernetesApi implements Api, FencingApi, AdmissionApi, Secre
     }
 
     @Override
-    public void create(NodeFence fence) {
-        call(() -> client.resource(fence).create());
+    public NodeFence create(NodeFence fence) {
+        return call(() -> client.resource(fence).create());
     }
 
     @Override
@@ -448,6 +450,23 @@ public final class KubernetesApi implements Api, FencingApi, AdmissionApi, Secre
     public TokenReviewStatus review(String token, String audience) {
         return call(() -> client.tokenReviews().create(new TokenReviewBuilder().withNewSpec().withToken(token)
                 .withAudiences(audience).endSpec().build()).getStatus());
+    }
+
+    @Override
+    public Optional<String> tokenKeys() { return find(() -> client.raw("/openid/v1/jwks")); }
+
+    @Override
+    public Map<String, String> nodesOfPods(String serviceAccount) {
+        var pods = client.pods().inNamespace(operator).withField("spec.serviceAccountName", serviceAccount);
+        var nodes = new HashMap<String, String>();
+        var next = new ListOptionsBuilder().withLimit(PAGE_SIZE);
+        do {
+            var page = call(() -> pods.list(next.build()));
+            page.getItems().stream().filter(p -> !p.isMarkedForDeletion() && p.getSpec().getNodeName() != null)
+                    .forEach(p -> nodes.put(p.getMetadata().getUid(), p.getSpec().getNodeName()));
+            next.withContinue(page.getMetadata().getContinue());
+        } while (next.hasContinue() && !next.getContinue().isEmpty());
+        return Map.copyOf(nodes);
     }
 
     private static <T> Optional<T> find(Supplier<T> request) { return Optional.ofNullable(call(request)); }

@@ -50,7 +50,7 @@ interface ReadOnlyApi extends Api {
     default void delete(Relocation relocation) { throw readOnly(); }
 
     @Override
-    default void create(NodeFence fence) { throw readOnly(); }
+    default NodeFence create(NodeFence fence) { throw readOnly(); }
 
     @Override
     default ConfigMap create(ConfigMap map) { throw readOnly(); }

@@ -16,6 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @EnableKubernetesMockClient(crud = true, https = false)
@@ -183,5 +184,73 @@ class CachingReaderTest {
         group.readAll();
         assertThat(group.requests(() -> assertThat(group.api().podsWithLabels("shop", Map.of("app", "db"))).isEmpty()))
                 .isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LIVE, 1", "LIVE_AFTER_EVENT, 0"})
+    void only_a_pass_after_an_event_takes_the_latest_node_record_from_the_informer(ReadMode mode, int requests) {
+        group.shared.onNodeRecordUpdated(nodeRecord());
+        var reader = new CachingReader(mode, group.cache, group.shared);
+
+        assertThat(group.requests(() -> reader.latestNodeRecord("quorate-system", "node-w1"))).isEqualTo(requests);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            LIVE_AFTER_EVENT | {}         | false
+            LIVE_AFTER_EVENT | {epoch: 1} | true
+            LIVE             | {}         | true
+            """)
+    void a_record_that_the_informer_lacks_is_read_unless_the_group_is_new(ReadMode mode, String status, boolean found) {
+        var owner = Manifests.read(
+                "{metadata: {namespace: shop, name: db}, spec: {nodes: [w1]}, status: " + status + "}",
+                ResourceGroup.class);
+
+        assertThat(new CachingReader(mode, group.cache, group.shared).groupRecord(owner, "record").isPresent())
+                .isEqualTo(found);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, a/b", "false, quorate.io/stop-proof"})
+    void the_record_of_a_new_group_is_read_if_the_group_is_deleted_or_a_pod_is_held(boolean deleted, String finalizer) {
+        var owner = Manifests.read("{metadata: {namespace: shop, name: db}, spec: {nodes: [w1]}}", ResourceGroup.class);
+        owner.getMetadata().setDeletionTimestamp(deleted ? "2026-01-01T00:00:00Z" : null);
+        client.pods().inNamespace("shop").withName("db-0")
+                .edit(p -> p.edit().editMetadata().withFinalizers(finalizer).endMetadata().build());
+
+        assertThat(new CachingReader(ReadMode.LIVE_AFTER_EVENT, group.cache, group.shared).groupRecord(owner, "record"))
+                .isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 1"})
+    void a_workload_is_read_live_if_the_informer_lags_behind_its_pods(boolean podAdded, int requests) {
+        client.resource("""
+                apiVersion: apps/v1
+                kind: StatefulSet
+                metadata: {namespace: shop, name: db}
+                spec: {template: {metadata: {labels: {quorate.io/group: db}}}}
+                """).create();
+        group.informers.sync(client);
+        if (podAdded) {
+            client.resource(
+                    "apiVersion: v1\nkind: Pod\nmetadata: {namespace: shop, name: db-1, labels: {quorate.io/group: db}}")
+                    .create();
+        }
+        var reader = new CachingReader(ReadMode.LIVE_AFTER_EVENT, group.cache, group.shared);
+        reader.podsWithLabels("shop", CacheFixture.GROUP_LABEL);
+
+        assertThat(group.requests(() -> assertThat(reader.statefulSet("shop", "db")).isPresent())).isEqualTo(requests);
+    }
+
+    @Test
+    void a_group_that_has_settled_keeps_no_results_of_its_live_pass() {
+        group.readAll();
+        group.cache.endLive(true);
+
+        group.cache.settle();
+
+        assertThat(group.cache.results().findPod("shop", "db-0")).isEmpty();
+        assertThat(group.cache.tryResumeLive(_ -> false)).isFalse();
     }
 }

@@ -99,13 +99,11 @@ class ReconcileCacheTest {
 
     @Test
     void after_a_fence_is_created_the_fences_are_listed_by_a_new_live_request() {
-        cache.beginLiveAfterEvent();
         read(new NodeFence(), "1");
         nanoTime.set(5);
 
-        cache.onFenceCreated();
+        cache.onFenceCreated(new NodeFence());
 
-        assertThat(cache.mode()).isEqualTo(ReadMode.LIVE);
         assertThat(cache.freshness().fences()).isEqualTo(5);
         assertThat(read(new NodeFence(), "2")).isEqualTo("2");
     }

@@ -11,7 +11,7 @@ class CompactObjectsTest {
 
     private static final String POD = """
             {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db-0", "labels": {"app": "db"}},
-             "spec": {"fromNewerKubernetes": 1, "containers": [{"name": "db", "resources": {"limits": {"memory": "1Gi"}}}]}}""";
+             "spec": {"fromNewerKubernetes": 1, "unset": null, "containers": [{"name": "db", "resources": {"limits": {"memory": "1Gi"}}}]}}""";
 
     private final KubernetesSerialization compact = new KubernetesSerialization(
             new ObjectMapper().registerModule(CompactObjects.module()),
@@ -19,17 +19,18 @@ class CompactObjectsTest {
 
     @Test
     void two_objects_share_their_strings_and_empty_maps() {
-        var one = compact.unmarshal(POD, Pod.class).getMetadata();
-        var other = compact.unmarshal(POD, Pod.class).getMetadata();
+        var one = CompactObjects.freeze(compact.unmarshal(POD, Pod.class)).getMetadata();
+        var other = CompactObjects.freeze(compact.unmarshal(POD, Pod.class)).getMetadata();
 
         assertThat(one.getName()).isSameAs(other.getName());
         assertThat(one.getLabels().get("app")).isSameAs(other.getLabels().get("app"));
         assertThat(one.getAdditionalProperties()).isSameAs(other.getAdditionalProperties());
+        assertThat(one.getFinalizers()).isSameAs(other.getFinalizers());
     }
 
     @Test
     void an_object_keeps_its_content_and_its_unknown_fields() {
-        var pod = compact.unmarshal(POD, Pod.class);
+        var pod = CompactObjects.freeze(compact.unmarshal(POD, Pod.class));
 
         assertThat(pod).isEqualTo(new KubernetesSerialization().unmarshal(POD, Pod.class));
         assertThat(compact.asJson(pod)).contains("\"fromNewerKubernetes\":1");

@@ -26,6 +26,7 @@ record Occupant(String node, Allocation allocation) {
         var room = target.room();
         var free = new HashMap<>(room.free());
         free.replaceAll((resource, amount) -> amount + sign * allocation.requests().getOrDefault(resource, 0L));
-        return new ObservedNode.Room(free, room.load(), room.barriers(), room.taints(), room.softTaints());
+        return new ObservedNode.Room(free, room.load(), room.barriers(), room.taints(), room.softTaints(),
+                room.listedBy());
     }
 }

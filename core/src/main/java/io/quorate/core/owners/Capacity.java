@@ -9,7 +9,6 @@ import io.quorate.core.state.Surroundings.Rival;
 import io.quorate.core.step.Refusal;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,12 +47,12 @@ public final class Capacity {
         if (next.room().free().isEmpty()) {
             return Optional.empty();
         }
-        var listing = next.record().map(NodeRecord::groups).orElse(List.of());
+
         for (var ask : askedNext(state).entrySet()) {
             long total = ask.getValue();
             for (var other : active.record().map(NodeRecord::allocations).orElse(List.of())) {
                 if (!other.groupUid().equals(state.declared().uid())
-                        && Collections.binarySearch(listing, other.group()) >= 0) {
+                        && next.room().listedBy().contains(other.group())) {
                     total += other.requests().getOrDefault(ask.getKey(), 0L);
                 }
             }

@@ -9,13 +9,13 @@ import java.util.TreeSet;
 
 /**
  * The record of one owner node: meant for the node's sphere of influence, written when the node goes down, comes up,
- * boots anew, is listed by another group, is allotted to one, or is about to be fenced.
+ * boots anew, is allotted to a group, or is about to be fenced.
  *
  * @param recovery whether the node counts as up or down, by the operator's own setting
  * @param contradictedBoot the boot in which the node renewed its Lease under an out-of-service taint, or empty
  * @param fencedBoot the boot for which a fence has been asked for, or empty: nothing is claimed on the node in it
  * @param losses when it went down, or booted without that, lately; the latest last
- * @param groups keys {@code namespace/name} of the groups that list the node, sorted
+ * @param groups sorted keys {@code namespace/name} of the groups that keep this record from being garbage-collected; not all that list the node
  * @param allocations what groups have been allotted on the node; the order of decisions of groups that share it
  */
 public record NodeRecord(String node, String nodeUid, Recovery recovery, String bootId, String contradictedBoot,

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 
 /**
  * Keeps the records of the group's owners true, and of the nodes that left its list with an instance in doubt: up or
- * down, boot, who lists the node.
+ * down, boot, and whether a group still needs the record.
  */
 public final class NodeUpkeep {
 
@@ -73,7 +73,7 @@ public final class NodeUpkeep {
                 since(s, node, recovery, boot, before), losses(s, recovery, boot, before),
                 gone.isEmpty() ? before.groups() : Lists.filter(before.groups(), g -> !gone.contains(g)),
                 Lists.filter(before.allocations(), a -> !gone(s, key, gone, a)));
-        if (owner) {
+        if (needsEntry(s, node, owner, next)) {
             next = next.listedBy(key);
         }
         return next.equals(before)
@@ -81,6 +81,16 @@ public final class NodeUpkeep {
                 : Optional.of(new Step.WriteNodeRecord(next, next.allocations().equals(before.allocations())
                         ? node.name() + " is " + recovery.name().toLowerCase(Locale.ROOT)
                         : "releasing the capacity that a deleted group had reserved"));
+    }
+
+    /**
+     * Returns whether the group adds itself to the record's groups. Any entry or reservation keeps the record from being garbage-collected
+     * with its Node, so an owner usually relies on another group's. It needs its own where it depends on the record of a deleted Node.
+     */
+    private static boolean needsEntry(Situation s, ObservedNode node, boolean owner, NodeRecord record) {
+        var inDoubt = Lists.any(s.record().unsettled(), i -> i.node().equals(node.name()))
+                && record.allocationOf(s.declared().uid()).isEmpty();
+        return inDoubt || owner && (record.groups().isEmpty() || !node.exists() || s.declared().pool().isPresent());
     }
 
     /** Known not to exist; a group about which nothing is known may. */

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What is known of a node, now.
@@ -43,9 +44,10 @@ public record ObservedNode(String name, boolean exists, Machine machine, Heartbe
      * @param barriers what keeps the group's pods from being scheduled there: volumes and labels; in words
      * @param taints which they do not tolerate; in words
      * @param softTaints the {@code PreferNoSchedule} taints that they do not tolerate
+     * @param listedBy the keys of those groups on the active node that list this node too; known only if {@code free} names anything
      */
     public record Room(Map<String, Long> free, int load, List<String> barriers, List<String> taints,
-            List<String> softTaints) {
+            List<String> softTaints, Set<String> listedBy) {
 
         public static final Room AMPLE = new Room(Map.of(), 0, List.of(), List.of());
 
@@ -54,6 +56,17 @@ public record ObservedNode(String name, boolean exists, Machine machine, Heartbe
             barriers = List.copyOf(barriers);
             taints = List.copyOf(taints);
             softTaints = List.copyOf(softTaints);
+            listedBy = Set.copyOf(listedBy);
+        }
+
+        /** Describes a node that no other group of the active node lists. */
+        public Room(Map<String, Long> free, int load, List<String> barriers, List<String> taints,
+                List<String> softTaints) {
+            this(free, load, barriers, taints, softTaints, Set.of());
+        }
+
+        public Room withListedBy(Set<String> groups) {
+            return new Room(free, load, barriers, taints, softTaints, groups);
         }
 
         /** Describes a node without {@code PreferNoSchedule} taints. */
