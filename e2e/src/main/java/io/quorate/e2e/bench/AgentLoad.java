@@ -32,7 +32,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /** {@code e2e/bench agents}: what many agents cost the operator, at rest and after a change of leader. Their nodes send no heartbeats. */
-public final class AgentLoad implements DemoStory {
+final class AgentLoad implements DemoStory {
 
     private static final String NAMESPACE = "quorate-system";
     private static final String ACCOUNT = "quorate-agent";
@@ -48,7 +48,7 @@ public final class AgentLoad implements DemoStory {
     private final List<SimulatedAgent> agents = new CopyOnWriteArrayList<>();
     private final List<String> rows = new ArrayList<>();
 
-    public AgentLoad(int size, ControlPlane plane, Path chart, Timeline timeline) {
+    AgentLoad(int size, ControlPlane plane, Path chart, Timeline timeline) {
         this.size = size;
         this.plane = plane;
         this.timeline = timeline;
@@ -62,8 +62,8 @@ public final class AgentLoad implements DemoStory {
         timeline.does("Start an operator and " + size + " agents, and then a standby");
         var leader = startReplica();
         check.becomes("The operator has published its CA", () -> caBundle().isEmpty() ? "no bundle; " : "");
-        var trust = trustManagers(caBundle());
-        Parallel.each(0, size, i -> agents.add(new SimulatedAgent(i, token(i), () -> context(trust), this::anyPort)));
+        var tls = context(trustManagers(caBundle()));
+        Parallel.each(0, size, i -> agents.add(new SimulatedAgent(i, token(i), tls, this::anyPort)));
         awaitServedBy(leader);
         var standby = startReplica();
         measureRest(leader);
@@ -168,7 +168,6 @@ public final class AgentLoad implements DemoStory {
         }
     }
 
-    /** Like a real agent, each attempt begins without a TLS session. */
     private static SSLContext context(TrustManager[] trust) {
         try {
             var context = SSLContext.getInstance("TLS");

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,7 +18,7 @@ public final class Bench implements DemoStory {
 
     /** The benchmarks, named as on the command line. */
     enum Scenario {
-        FAILOVER, LOSS, SCALE, CLI
+        FAILOVER, LOSS, SCALE, MEMORY, CLI, AGENTS
     }
 
     /**
@@ -29,46 +29,53 @@ public final class Bench implements DemoStory {
      */
     public record Size(Scenario scenario, int nodes, int groups) {
 
-        private static final Pattern ARGUMENT = Pattern.compile("(failover|loss|scale|cli)=(\\d+),(\\d+)");
+        private static final Pattern ARGUMENT = Pattern
+                .compile("(failover|loss|scale|memory|cli|agents)=(\\d+),(\\d+)");
 
-        /** Parses the first argument of the form {@code SCENARIO=NODES,GROUPS}, if there is one. */
-        public static Optional<Size> parse(List<String> arguments) {
-            return arguments.stream().map(ARGUMENT::matcher).filter(Matcher::matches).findFirst()
+        /** Parses the arguments of the form {@code SCENARIO=NODES,GROUPS}. */
+        public static List<Size> parse(List<String> arguments) {
+            return arguments.stream().map(ARGUMENT::matcher).filter(Matcher::matches)
                     .map(m -> new Size(Scenario.valueOf(m.group(1).toUpperCase(Locale.ROOT)),
-                            Integer.parseInt(m.group(2)), Integer.parseInt(m.group(3))));
+                            Integer.parseInt(m.group(2)), Integer.parseInt(m.group(3))))
+                    .toList();
+        }
+
+        /** Sets the benchmark up on a control plane that nothing else has used. */
+        public DemoStory on(ControlPlane plane, Path chart, Timeline timeline) {
+            return switch (scenario) {
+                case FAILOVER -> new Bench(plane, chart, timeline, FailoverCost.nodesToCrash(nodes),
+                        (cluster, check) -> new FailoverCost(cluster, check, timeline).rows(nodes));
+                case LOSS -> new Bench(plane, chart, timeline, List.of(LossCost.LOST_NODE),
+                        (cluster, check) -> new LossCost(cluster, check, timeline).rows(nodes, groups));
+                case SCALE -> new Bench(plane, chart, timeline, List.of(),
+                        (cluster, check) -> new ScaleCost(cluster, check, timeline).rows(nodes, groups));
+                case MEMORY -> new Bench(plane, chart, timeline, List.of(),
+                        (cluster, check) -> new MemoryCost(cluster, check, timeline).rows(nodes, groups));
+                case CLI -> new Bench(plane, chart, timeline, List.of(), (cluster,
+                        check) -> new CliCost(cluster, plane, chart.resolve("../..").normalize(), check, timeline)
+                                .rows(nodes, groups));
+                case AGENTS -> new AgentLoad(nodes, plane, chart, timeline);
+            };
         }
     }
 
-    private final Size size;
-    private final ControlPlane plane;
-    private final Path checkout;
-    private final Timeline timeline;
     private final Check check;
     private final BenchCluster cluster;
+    private final BiFunction<BenchCluster, Check, List<String>> measurement;
     private final List<String> rows = new ArrayList<>();
 
-    public Bench(Size size, ControlPlane plane, Path chart, Timeline timeline) {
-        this.size = size;
-        this.plane = plane;
-        checkout = chart.resolve("../..").normalize();
-        this.timeline = timeline;
+    /** @param measurement returns the lines of the result */
+    private Bench(ControlPlane plane, Path chart, Timeline timeline, List<String> nodesToCrash,
+            BiFunction<BenchCluster, Check, List<String>> measurement) {
+        this.measurement = measurement;
         check = new Check(timeline, () -> {}, Duration.ofMinutes(30));
         timeline.does("Install Quorate and start the operator");
-        cluster = new BenchCluster(plane, chart, switch (size.scenario()) {
-            case FAILOVER -> FailoverCost.nodesToCrash(size.nodes());
-            case LOSS -> List.of(LossCost.LOST_NODE);
-            case SCALE, CLI -> List.of();
-        });
+        cluster = new BenchCluster(plane, chart, nodesToCrash);
     }
 
     @Override
     public List<String> play() {
-        rows.addAll(switch (size.scenario()) {
-            case FAILOVER -> new FailoverCost(cluster, check, timeline).rows(size.nodes());
-            case LOSS -> new LossCost(cluster, check, timeline).rows(size.nodes(), size.groups());
-            case CLI -> new CliCost(cluster, plane, checkout, check, timeline).rows(size.nodes(), size.groups());
-            case SCALE -> new ScaleCost(cluster, check, timeline).rows(size.nodes(), size.groups());
-        });
+        rows.addAll(measurement.apply(cluster, check));
         return check.failures();
     }
 

@@ -1,7 +1,9 @@
 package io.quorate.e2e.bench;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.ResourceGroup;
@@ -16,6 +18,7 @@ import io.quorate.e2e.kwok.KwokFleet;
 import io.quorate.e2e.kwok.KwokNode;
 import io.quorate.e2e.kwok.StandInAgent;
 import io.quorate.e2e.narrate.Check;
+import io.quorate.e2e.process.Parallel;
 import io.quorate.e2e.process.Ports;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 
 /**
@@ -104,11 +108,9 @@ final class BenchCluster implements AutoCloseable {
         metrics = new OperatorMetrics(port);
     }
 
-    void killOperator() { operator.kill(); }
+    OperatorProcess operator() { return operator; }
 
     OperatorMetrics metrics() { return metrics; }
-
-    String memory() { return operator.memory(); }
 
     /** Adds nodes until the cluster has this many, including the crashable ones. */
     void grow(int nodes) {
@@ -128,9 +130,21 @@ final class BenchCluster implements AutoCloseable {
         createWorkload(NAMESPACE, name, Names.GROUP_LABEL);
     }
 
+    /** Creates a range of numbered groups at once. Each lists three consecutive ones of this many nodes. */
+    void createGroups(int from, int to, int nodes) {
+        Parallel.each(from, to,
+                i -> createGroup(name(i), node(i % nodes), node((i + 1) % nodes), node((i + 2) % nodes)));
+    }
+
+    private static String name(int number) { return "g%05d".formatted(number); }
+
     /** Creates a StatefulSet that belongs to no group. */
-    void createPlain(String name) {
-        createWorkload(PLAIN_NAMESPACE, name, "plain");
+    void createPlain(int number) {
+        createWorkload(PLAIN_NAMESPACE, name(number), "plain");
+    }
+
+    void deletePlainPod(int number) {
+        client().pods().inNamespace(PLAIN_NAMESPACE).withName(name(number) + "-0").delete();
     }
 
     /** @param label the key of the pod label whose value is the workload's name */
@@ -139,10 +153,26 @@ final class BenchCluster implements AutoCloseable {
                 .inNamespace(namespace).create();
     }
 
-    boolean isPlainReady(String name) {
-        return Objects.equals(1,
-                client().apps().statefulSets().inNamespace(PLAIN_NAMESPACE).withName(name).get().getStatus()
-                        .getReadyReplicas());
+    Arrivals<ResourceGroup> watchGroups(Predicate<ResourceGroup> condition) {
+        return new Arrivals<>(client().resources(ResourceGroup.class).inNamespace(NAMESPACE), condition);
+    }
+
+    /** Watches for StatefulSets without a group that are ready. */
+    Arrivals<StatefulSet> watchPlainSets() {
+        return new Arrivals<>(client().apps().statefulSets().inNamespace(PLAIN_NAMESPACE),
+                set -> Objects.equals(1, set.getStatus().getReadyReplicas()));
+    }
+
+    /** Watches for pods of these StatefulSets that are ready. */
+    Arrivals<Pod> watchPlainPods() {
+        return new Arrivals<>(client().pods().inNamespace(PLAIN_NAMESPACE), Readiness::isPodReady);
+    }
+
+    static String perGroup(Requests requests, int groups) {
+        return "Each group took %.1f requests: %.1f reads, %.1f writes and %.1f events.".formatted(
+                (double) requests.all() / groups,
+                (double) requests.reads() / groups, (double) requests.writes() / groups,
+                (double) requests.events() / groups);
     }
 
     /** Deletes all StatefulSets without a group, and waits until their namespace is gone. */

@@ -7,12 +7,11 @@ import io.quorate.e2e.narrate.Check;
 import io.quorate.e2e.narrate.Table;
 import io.quorate.e2e.narrate.Timeline;
 import io.quorate.e2e.process.Parallel;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 
-/** Measures the failover of many groups that lose the same node. */
+/** Measures the failover of many groups that lose the same node, beside the replacement of as many deleted pods without Quorate. */
 final class LossCost {
 
     static final String LOST_NODE = "lost";
@@ -28,42 +27,61 @@ final class LossCost {
     }
 
     List<String> rows(int nodes, int groups) {
-        timeline.does("Add %d nodes, and create %d groups on one of them".formatted(nodes, groups));
+        timeline.does("Add " + nodes + " nodes");
         cluster.grow(nodes);
-        var others = nodes - 1;
-        Parallel.each(0, groups, i -> cluster.createGroup("g%04d".formatted(i), LOST_NODE,
-                cluster.node(2 * i % others), cluster.node((2 * i + 1) % others)));
-        awaitAllActive("All groups are active on that node", groups, true);
+        var plain = replacePlainPods(groups);
+        createGroups(nodes - 1, groups);
         cluster.awaitRenewals(check);
         var before = cluster.awaitIdle();
+
         timeline.does("Kill the process of that node");
-        cluster.crash(LOST_NODE);
-        awaitAllActive("All groups are active on other nodes", groups, false);
-        var requests = cluster.awaitIdle().since(before);
-        var fencedAt = cluster.client().resources(NodeFence.class).list().getItems().stream()
-                .flatMap(f -> f.getStatus().attempts().stream()).map(FenceAttempt::completionTime)
-                .filter(Objects::nonNull)
-                .map(Instant::parse).min(Instant::compareTo).orElseThrow();
-        var times = cluster.groups().all().stream().map(LossCost::readySince).sorted()
-                .map(ready -> Duration.between(fencedAt, ready).toSeconds()).toList();
-        return List.of("%d groups lost their active node in a cluster of %d nodes.".formatted(groups, nodes),
-                "After the fence completed, half of the groups were ready within %d s, and all within %d s."
-                        .formatted(times.get(groups / 2), times.getLast()),
-                "For one of the groups, " + cluster.groups().phases("g0000") + ".",
-                "Each group took %d requests, including %d writes and %d events. Operator memory: %s.".formatted(
-                        requests.all() / groups, requests.writes() / groups, requests.events() / groups,
-                        cluster.memory()));
+        try (var moved = cluster.watchGroups(group -> Table.ready(group) && !isOnLostNode(group))) {
+            cluster.crash(LOST_NODE);
+            var lastReady = moved.await(check, "All groups are active on other nodes", groups);
+            var requests = cluster.awaitIdle().since(before);
+            var seconds = Arrivals.seconds(fencedAt(), lastReady);
+            return List.of("%d groups lost their active node in a cluster of %d nodes.".formatted(groups, nodes),
+                    "All were ready %.1f s after the fence. Kubernetes replaced as many deleted pods in %.1f s: %.1f times as long."
+                            .formatted(seconds, plain, seconds / plain),
+                    "For one of the groups, " + cluster.groups().phases("g0000") + ".",
+                    BenchCluster.perGroup(requests, groups));
+        }
     }
 
-    private void awaitAllActive(String description, int groups, boolean onLostNode) {
-        check.becomes(description, () -> {
-            var active = cluster.groups().all().stream().filter(Table::ready)
-                    .filter(g -> LOST_NODE.equals(g.getStatus().activeNode()) == onLostNode).count();
-            return active == groups ? "" : active + " groups are active; ";
-        });
+    /** Returns the seconds from the first deletion until all pods of as many plain StatefulSets have been replaced and are ready. */
+    private double replacePlainPods(int number) {
+        timeline.does("Create " + number + " StatefulSets without groups, and delete their pods");
+        double seconds;
+        try (var ready = cluster.watchPlainPods()) {
+            Parallel.each(0, number, cluster::createPlain);
+            ready.await(check, "All pods are ready", number);
+            cluster.awaitRenewals(check);
+            var deletedAt = Instant.now();
+            Parallel.each(0, number, cluster::deletePlainPod);
+            seconds = Arrivals.seconds(deletedAt, ready.await(check, "All pods are replaced", 2 * number));
+        }
+        cluster.removePlain(check);
+        return seconds;
     }
 
-    private static Instant readySince(ResourceGroup group) {
-        return Instant.parse(Table.summary(group.getStatus()).getLastTransitionTime());
+    private void createGroups(int otherNodes, int groups) {
+        timeline.does("Create " + groups + " groups on one node");
+        try (var ready = cluster.watchGroups(group -> Table.ready(group) && isOnLostNode(group))) {
+            Parallel.each(0, groups,
+                    i -> cluster.createGroup("g%04d".formatted(i), LOST_NODE, cluster.node(2 * i % otherNodes),
+                            cluster.node((2 * i + 1) % otherNodes)));
+            ready.await(check, "All groups are active on that node", groups);
+        }
+    }
+
+    private static boolean isOnLostNode(ResourceGroup group) {
+        return LOST_NODE.equals(group.getStatus().activeNode());
+    }
+
+    private Instant fencedAt() {
+        return cluster.client().resources(NodeFence.class).list().getItems().stream()
+                .flatMap(f -> f.getStatus().attempts().stream())
+                .map(FenceAttempt::completionTime).filter(Objects::nonNull).map(Instant::parse).min(Instant::compareTo)
+                .orElseThrow();
     }
 }

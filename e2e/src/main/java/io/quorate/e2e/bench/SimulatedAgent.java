@@ -7,18 +7,20 @@ import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -31,23 +33,24 @@ final class SimulatedAgent implements AutoCloseable {
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
     private static final Duration LONG_POLL_TIMEOUT = Duration.ofSeconds(25);
+    private static final int POLLS_THROUGH_SERVICE = 2;
     private static final Pattern CONTENT_LENGTH = Pattern.compile("(?i)content-length: (\\d+)");
 
-    /** The replica that answered, and when it first did. */
+    /** The replica that answered last, and when it first did. */
     record Served(int port, Instant since) {}
 
     private final int number;
     private final String token;
-    private final Supplier<SSLContext> tls;
+    private final SSLContext tls;
     private final IntSupplier service;
     private final AtomicLong polls = new AtomicLong();
     private final Thread thread;
     private volatile Optional<Served> served = Optional.empty();
     private String knownVersion = "";
-    private int failures;
+    private int timeouts;
 
     /** @param service chooses the port of a replica for each connection, as a Service does */
-    SimulatedAgent(int number, String token, Supplier<SSLContext> tls, IntSupplier service) {
+    SimulatedAgent(int number, String token, SSLContext tls, IntSupplier service) {
         this.number = number;
         this.token = token;
         this.tls = tls;
@@ -62,33 +65,39 @@ final class SimulatedAgent implements AutoCloseable {
     private void syncUntilInterrupted() {
         try {
             while (!Thread.interrupted()) {
-                var retryAt = Instant.now().plus(RETRY_INTERVAL);
+                var startedAt = Instant.now();
+                var interval = RETRY_INTERVAL;
                 try {
-                    sync(service.getAsInt());
-                } catch (IOException _) {
-                    failures++;
-                    served = Optional.empty();
+                    var port = service.getAsInt();
+                    sync(port, POLLS_THROUGH_SERVICE);
+                    // A real agent then connects to the leader's own address.
+                    sync(port, Long.MAX_VALUE);
+                } catch (IOException e) {
+                    timeouts = e instanceof SocketTimeoutException
+                            ? timeouts + 1
+                            : e instanceof ConnectException ? timeouts : 0;
+                    interval = e instanceof ConnectException ? RETRY_INTERVAL.dividedBy(4) : RETRY_INTERVAL;
                 }
-                Thread.sleep(Duration.between(Instant.now(), retryAt));
+                // The real agent has the same retry intervals.
+                Thread.sleep(Duration.between(Instant.now(), startedAt.plus(interval)));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void sync(int port) throws IOException {
+    private void sync(int port, long maxPolls) throws IOException {
         var address = InetAddress.getByAddress(new byte[]{127, 1, (byte) (number / 250), (byte) (1 + number % 250)});
         try (var plain = new Socket()) {
-            var connectTimeout = 1000 * (1 + Math.min(failures / 4, 7));
+            var connectTimeout = 1000 * (1 + Math.min(timeouts / 4, 7));
             plain.bind(new InetSocketAddress(address, 0));
             plain.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), connectTimeout);
             plain.setTcpNoDelay(true);
             plain.setSoTimeout(connectTimeout);
-            var socket = (SSLSocket) tls.get().getSocketFactory().createSocket(plain, "127.0.0.1", port, true);
-            socket.startHandshake();
+            var socket = handshake(plain, port);
             socket.setSoTimeout((int) LONG_POLL_TIMEOUT.toMillis());
             var in = new BufferedInputStream(socket.getInputStream());
-            while (!Thread.currentThread().isInterrupted()) {
+            for (var i = 0L; i < maxPolls && !Thread.currentThread().isInterrupted(); i++) {
                 var body = Json.write(new SyncRequest(number + 1L, address.getHostAddress(), 7412, knownVersion,
                         List.of(), null, Set.of()));
                 socket.getOutputStream()
@@ -97,9 +106,25 @@ final class SimulatedAgent implements AutoCloseable {
                                 .getBytes(StandardCharsets.UTF_8));
                 knownVersion = readResponse(in).version();
                 polls.incrementAndGet();
-                served = served.or(() -> Optional.of(new Served(port, Instant.now())));
+                served = served.filter(before -> before.port() == port)
+                        .or(() -> Optional.of(new Served(port, Instant.now())));
             }
         }
+    }
+
+    /**
+     * The operator does the same work as for a real agent: a full handshake with X25519. The client's share is kept small, because real
+     * agents do not run on the operator's cores.
+     */
+    private SSLSocket handshake(Socket plain, int port) throws IOException {
+        // Sessions are resumed by host name, so a new name prevents that.
+        var socket = (SSLSocket) tls.getSocketFactory().createSocket(plain, "h" + UUID.randomUUID(), port, true);
+        var parameters = socket.getSSLParameters();
+        parameters.setNamedGroups(new String[]{"x25519"});
+        parameters.setProtocols(new String[]{"TLSv1.3"});
+        socket.setSSLParameters(parameters);
+        socket.startHandshake();
+        return socket;
     }
 
     private SyncResponse readResponse(InputStream in) throws IOException {
@@ -111,7 +136,7 @@ final class SimulatedAgent implements AutoCloseable {
             }
             head.append((char) next);
         }
-        failures = 0;
+        timeouts = 0;
         var length = CONTENT_LENGTH.matcher(head);
         if (!head.toString().startsWith("HTTP/1.1 200") || !length.find()) {
             throw new IOException(head.toString());

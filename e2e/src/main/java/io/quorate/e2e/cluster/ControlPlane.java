@@ -39,6 +39,8 @@ public final class ControlPlane implements AutoCloseable {
     private static final String LOOPBACK = "127.0.0.1";
     /** Memory is there, the processor is short: collecting garbage when little has been left takes a quarter of it. */
     private static final Map<String, String> MEMORY = Map.of("GOGC", "400", "GOMEMLIMIT", "1GiB");
+    /** With thousands of groups the API server's live data is close to that limit, and it would do little but collect garbage. */
+    private static final Map<String, String> BENCHMARK_MEMORY = Map.of("GOGC", "400", "GOMEMLIMIT", "12GiB");
     private static final long TOKEN_SECONDS = Duration.ofHours(24).toSeconds();
     /** For all clients: what it learns of the many classes costs more than most of what is read. */
     private static final KubernetesSerialization READER = new KubernetesSerialization();
@@ -378,7 +380,7 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     private ChildProcess run(String name, List<String> command) {
-        var env = new HashMap<>(MEMORY);
+        var env = new HashMap<>("e2e/bench".equals(System.getProperty("quorate.script")) ? BENCHMARK_MEMORY : MEMORY);
         env.put("HOME", dir.toString());
         return ChildProcess.start(name, command, env, log(name));
     }

@@ -53,7 +53,8 @@ public final class OperatorProcess implements AutoCloseable {
         var command = Stream.concat(Stream.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:MaxRAM=512m", "-XX:MaxRAMPercentage=60", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
                 "-XX:MaxNewSize=20m",
-                "-XX:MinHeapFreeRatio=20", "-XX:MaxHeapFreeRatio=40", "-Dio.netty.allocator.numDirectArenas=1",
+                "-XX:MinHeapFreeRatio=10", "-XX:MaxHeapFreeRatio=20", "-XX:-ShrinkHeapInSteps",
+                "-Dio.netty.allocator.numDirectArenas=1",
                 "-cp", classPath, main.getName()), Stream.of(arguments)).toList();
         return new OperatorProcess(
                 ChildProcess.start("operator", command, environment,
@@ -75,9 +76,16 @@ public final class OperatorProcess implements AutoCloseable {
 
     /** Its resident memory in MB, where the system tells. */
     public String memory() {
+        return megabytes("VmRSS:") + " resident";
+    }
+
+    /** The most resident memory that it has had. */
+    public String peakMemory() { return megabytes("VmHWM:"); }
+
+    private String megabytes(String field) {
         try (var lines = Files.lines(Path.of("/proc/" + pid() + "/status"))) {
-            return lines.filter(line -> line.startsWith("VmRSS:")).findFirst()
-                    .map(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024 + " MB resident")
+            return lines.filter(line -> line.startsWith(field)).findFirst()
+                    .map(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024 + " MB")
                     .orElse("memory unknown");
         } catch (IOException | UncheckedIOException e) {
             return "memory unknown";

@@ -1,7 +1,6 @@
 package io.quorate.e2e.demo;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.quorate.e2e.bench.AgentLoad;
 import io.quorate.e2e.bench.Bench;
 import io.quorate.e2e.bench.DatabaseCluster;
 import io.quorate.e2e.bench.FailureSchedule;
@@ -22,7 +21,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.ToIntFunction;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -40,10 +41,10 @@ public final class Demo {
     private final Timeline timeline;
     private final boolean keep;
     private final boolean real;
-    private final Optional<Bench.Size> bench;
+    private final List<Bench.Size> benchmarks;
     private final Optional<FailureSchedule> outage;
     private final Optional<PeerBench.Selection> peers;
-    private final Optional<Integer> agents;
+
     private final PrintStream err;
 
     private volatile boolean signalled;
@@ -55,11 +56,9 @@ public final class Demo {
         this.err = err;
         keep = words.contains("--keep");
         real = words.contains("--real-nodes");
-        bench = Bench.Size.parse(words);
+        benchmarks = Bench.Size.parse(words);
         outage = FailureSchedule.parse(words);
         peers = PeerBench.Selection.parse(words);
-        agents = words.stream().filter(word -> word.startsWith("agents="))
-                .map(word -> Integer.valueOf(word.replaceAll("\\D", ""))).findFirst();
     }
 
     /** Plays, and ends the process with the exit code. */
@@ -119,14 +118,30 @@ public final class Demo {
         outage.ifPresent(_ -> DatabaseCluster.check());
         peers.ifPresent(PeerBench.Selection::check);
         // Real nodes need a control plane of their own version, and benchmarks one that makes their figures comparable.
-        var needsNewest = real || bench.isPresent() || agents.isPresent() || outage.isPresent() || peers.isPresent();
+        var needsNewest = real || !benchmarks.isEmpty() || outage.isPresent() || peers.isPresent();
         var binaries = needsNewest ? Binaries.ready(timeline::tells) : Binaries.quickest(timeline::tells);
+        if (outage.isPresent() || peers.isPresent()) {
+            return inScratch(folder -> measureOutages(folder, binaries));
+        }
+        if (benchmarks.isEmpty()) {
+            return inScratch(folder -> real
+                    ? playOnRealNodes(folder, binaries)
+                    : playOnSimulatedNodes(folder, binaries, plane -> new NineNodes(plane, chart(), timeline)));
+        }
+        for (var benchmark : benchmarks) {
+            var code = inScratch(
+                    folder -> playOnSimulatedNodes(folder, binaries, plane -> benchmark.on(plane, chart(), timeline)));
+            if (code != 0) {
+                return code;
+            }
+        }
+        return 0;
+    }
+
+    private int inScratch(ToIntFunction<Path> playing) {
         var folder = Scratch.make("quorate-demo");
         try {
-            if (outage.isPresent() || peers.isPresent()) {
-                return measureOutages(folder.path(), binaries);
-            }
-            return real ? playOnRealNodes(folder.path(), binaries) : playOnSimulatedNodes(folder.path(), binaries);
+            return playing.applyAsInt(folder.path());
         } catch (Exception e) {
             if (!signalled) {
                 logsWanted = true;
@@ -142,13 +157,11 @@ public final class Demo {
         }
     }
 
-    private int playOnSimulatedNodes(Path folder, Binaries binaries) {
+    private int playOnSimulatedNodes(Path folder, Binaries binaries, Function<ControlPlane, DemoStory> setUp) {
         startsControlPlane();
         try (var plane = ControlPlane.start(folder, ControlPlane.Options.of(binaries)
                 .withApiServerArgs(binaries.apiServerFlagsForEtcd().toArray(String[]::new)));
-                var story = bench.<DemoStory>map(size -> new Bench(size, plane, chart(), timeline))
-                        .or(() -> agents.map(size -> new AgentLoad(size, plane, chart(), timeline)))
-                        .orElseGet(() -> new NineNodes(plane, chart(), timeline))) {
+                var story = setUp.apply(plane)) {
             timeline.tells("The cluster runs Kubernetes " + plane.client().getKubernetesVersion().getGitVersion());
             return play(story, toReach(plane));
         }
