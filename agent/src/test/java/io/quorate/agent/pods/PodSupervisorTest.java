@@ -192,7 +192,9 @@ class PodSupervisorTest {
         Awaitility.await("the permit is permanent").until(() -> {
             voting.getFirst().runRound();
             supervisors.getFirst().reconcile();
-            return !supervisors.getFirst().hasExpiringPermits();
+            // A majority needs only one of the two other voters, and the second one is asked below.
+            return !supervisors.getFirst().hasExpiringPermits() && voting.get(1).votedFor(GROUP).isPresent()
+                    && !voting.get(1).hasExpiringGrant();
         });
         advanceSeconds(100_000);
         supervisors.getFirst().reconcile();
