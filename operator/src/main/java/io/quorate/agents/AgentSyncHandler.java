@@ -80,10 +80,11 @@ public final class AgentSyncHandler implements HttpHandler {
             if (currentLeader.isEmpty()) {
                 rejectUnread(exchange, HttpURLConnection.HTTP_UNAVAILABLE,
                         "This operator replica is a standby and does not serve agents. Retry with the leader.");
+                // Agents come here when they have lost their leader. If this replica takes over, their tokens are cached by then.
+                var _ = authenticate(exchange);
                 return;
             }
-            var node = Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
-                    .filter(a -> a.startsWith(BEARER)).map(a -> a.substring(BEARER.length())).flatMap(authenticator);
+            var node = authenticate(exchange);
             if (node.isEmpty()) {
                 rejectUnread(exchange, HttpURLConnection.HTTP_UNAUTHORIZED,
                         "The request is rejected because its bearer token could not be verified as that of a quorate-agent pod on a node.");
@@ -100,6 +101,12 @@ public final class AgentSyncHandler implements HttpHandler {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private Optional<String> authenticate(HttpExchange exchange) {
+        return Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
+                .filter(a -> a.startsWith(BEARER))
+                .map(a -> a.substring(BEARER.length())).flatMap(authenticator);
     }
 
     private static void sync(HttpExchange exchange, Leader leader, String node, String body)

@@ -16,6 +16,7 @@ import io.quorate.port.cache.CachingApi;
 import io.quorate.port.cache.ReadMode;
 import io.quorate.port.cache.ReconcileCache;
 import io.quorate.port.cache.SharedReads;
+import io.quorate.record.GroupRecords;
 import io.quorate.report.Reporter;
 import java.time.Duration;
 import java.util.Map;
@@ -40,6 +41,8 @@ public final class GroupEvaluator {
     static final Duration RESYNC_INTERVAL = Duration.ofMinutes(5);
     /** How long after a step the status of a group that is not ready counts as transient. */
     private static final Duration TRANSIENT_STATUS_WINDOW = Duration.ofSeconds(1);
+    /** The same while groups queue for live passes. The controllers and the scheduler are then slow too. */
+    private static final Duration BUSY_STATUS_WINDOW = Duration.ofSeconds(10);
     /** How long the first heartbeat of a node may take. A kubelet renews its Lease every 10 s; under load one or two are late. */
     private static final Duration FIRST_HEARTBEAT_TIMEOUT = Duration.ofSeconds(30);
     private static final Timer PLAN_TIMER = Timer.builder("quorate.plan")
@@ -135,8 +138,9 @@ public final class GroupEvaluator {
         var group = tracked(namespace, name);
         if (group.cache.mode().isCached()) {
             group.cache.beginCachedPass();
-            var overdue = group.requeue == Requeue.WAITING && isDue(group);
-            var cached = overdue || reads.isNewGroup(namespace, name)
+            // The check for a stalled watch gives way to groups that have work to do.
+            var overdue = group.requeue == Requeue.WAITING && isDue(group) && !livePassPermits.hasQueuedThreads();
+            var cached = overdue || reads.isNewGroup(namespace, name, GroupRecords.name(name))
                     ? Optional.<Decision>empty()
                     : evaluateCached(group, namespace, name, tolerance);
             if (cached.isPresent()) {
@@ -288,9 +292,10 @@ public final class GroupEvaluator {
         }
         var meta = group.getMetadata();
         var lastStepAt = tracked(meta.getNamespace(), meta.getName()).lastStepAt;
+        var window = livePassPermits.hasQueuedThreads() ? BUSY_STATUS_WINDOW : TRANSIENT_STATUS_WINDOW;
         return lastStepAt.isEmpty() || isReady(decision.plan()) || Reporter.saysReady(group)
                 ? Optional.empty()
-                : Optional.of(TRANSIENT_STATUS_WINDOW.minusNanos(nanoTime.getAsLong() - lastStepAt.getAsLong()))
+                : Optional.of(window.minusNanos(nanoTime.getAsLong() - lastStepAt.getAsLong()))
                         .filter(Duration::isPositive);
     }
 

@@ -52,7 +52,7 @@ public final class NodeFenceReconciler implements Reconciler<NodeFence> {
 
     /** What carries an attempt out is not watched: its kind may be anybody's. */
     private static final Duration UNDER_WAY = Duration.ofSeconds(1);
-    private static final Duration AT_FIRST = Duration.ofSeconds(10);
+    private static final Duration AT_FIRST = Duration.ofSeconds(30);
     private static final Duration UNTIL_DETACHED = Duration.ofSeconds(5);
     private static final Duration UNTIL_BACK = Duration.ofSeconds(30);
     /**

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,7 @@ class AgentSyncHandlerTest {
 
     private final AgentRegistry registry = new AgentRegistry(uid -> "key",
             Optional.of(LeaseTiming.of(Duration.ofSeconds(8))));
+    private final List<String> checkedTokens = new CopyOnWriteArrayList<>();
     private final List<String> enqueued = new CopyOnWriteArrayList<>();
     private final AgentSyncHandler.Leader leader = new AgentSyncHandler.Leader() {
         @Override
@@ -76,7 +78,8 @@ class AgentSyncHandlerTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/agents", new AgentSyncHandler(() -> Optional.of(leader).filter(_ -> isLeader),
-                token -> Optional.of(token).filter(t -> t.startsWith("token of ")).map(t -> t.substring(9))));
+                token -> Optional.of(token).filter(checkedTokens::add).filter(t -> t.startsWith("token of "))
+                        .map(t -> t.substring(9))));
         server.start();
         var state = Given.of("{group: {nodes: [w1, w2, w3]}, record: {epoch: 3, claim: held w1}}");
         registry.updateGroup(state.declared(), ((Recorded.Present) state.recorded()).record());
@@ -182,9 +185,10 @@ class AgentSyncHandlerTest {
     }
 
     @Test
-    void standby_replica_responds_with_503() throws Exception {
+    void standby_replica_responds_with_503_and_then_verifies_the_token_for_its_takeover() throws Exception {
         isLeader = false;
         assertThat(post("Bearer token of w1", REQUEST)).returns(503, HttpResponse::statusCode);
+        Awaitility.await().until(() -> checkedTokens.contains("token of w1"));
     }
 
     @ParameterizedTest

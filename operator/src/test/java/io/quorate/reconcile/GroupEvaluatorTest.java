@@ -300,4 +300,22 @@ class GroupEvaluatorTest {
         informers.sync(client);
         assertThat(evaluate()).isEmpty();
     }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void a_waiting_group_makes_fewer_requests_while_other_groups_queue_for_a_live_pass() throws InterruptedException {
+        suspend();
+        permits.acquire();
+        var queued = Thread.startVirtualThread(permits::acquireUninterruptibly);
+        Awaitility.await().until(permits::hasQueuedThreads);
+        advanceSeconds(40);
+        evaluator.onStepApplied(group());
+
+        var decision = evaluate().orElseThrow();
+
+        assertThat(decision.mode().isCached()).isTrue();
+        assertThat(evaluator.statusDelay(decision)).contains(Duration.ofSeconds(10));
+        permits.release();
+        queued.join();
+    }
 }

@@ -230,12 +230,11 @@ class NodeFenceReconcilerTest {
                 "{conditions: [{type: Succeeded, status: Unknown, reason: Pending, message: nobody has looked}]}");
         fence.getMetadata().setCreationTimestamp(NOW.toString());
         waitedFor();
-        tell(other("Running"));
-
+        api.fences.put("other", other("Running"));
+        tell();
         look();
         assertThat(condition()).isEqualTo("Pending");
-
-        pass(10);
+        pass(30);
         look();
         assertThat(api.fences.get("w1.a").getStatus().conditions().getFirst().getMessage())
                 .isEqualTo("Fencing waits for the result of NodeFence other.");

@@ -567,7 +567,8 @@
 - {rule: an object that the informer lacks counts as changed, file: port/cache/SharedReads.java, find: ".orElse(true)", replace: ".orElse(false)"}
 - {rule: a live pass reads the group live, file: port/cache/CachingReader.java, find: "mode.isCached() ? withOwnWrites(ResourceGroup.class", replace: "true ? withOwnWrites(ResourceGroup.class"}
 - {rule: a live pass reads records live, file: port/cache/CachingReader.java, find: "mode.isCached() ? withOwnWrites(ConfigMap.class", replace: "true ? withOwnWrites(ConfigMap.class"}
-- {rule: only a pass after an event takes a node record from the informer, file: port/cache/CachingReader.java, find: ".filter(_ -> mode == ReadMode.LIVE_AFTER_EVENT)", replace: ""}
+- {rule: only a pass after an event takes a node record from the informer, file: port/cache/CachingReader.java, find: "return acceptsLatest &&", replace: "return"}
+- {rule: a node record is read live after a failed write, file: port/cache/CachingReader.java, find: "&& !shared.nodeRecords.needsLiveRead(name)", replace: ""}
 - {rule: only a new group is assumed to have no record, file: port/cache/CachingReader.java, find: "&& SharedReads.isNew(group)", replace: ""}
 - {rule: a workload comes from the informer only with the pods that it made, file: port/cache/CachingReader.java, find: "&& hasCurrentPods", replace: ""}
 - {rule: a token is verified only under its own service account, file: agents/TokenVerifier.java, find: ".filter(account::equals)", replace: ""}
@@ -587,7 +588,7 @@
 - {rule: steps are planned from live reads, file: reconcile/GroupEvaluator.java, find: "s instanceof Step.WriteRecord w && w.change() == Change.Started", replace: "true"}
 - {rule: a group is released only from live reads, file: reconcile/GroupEvaluator.java, find: "!plan.released() &&", replace: ""}
 - {rule: a suspension is reported only from live reads, file: reconcile/GroupEvaluator.java, find: "plan.report().condition(\"Suspended\").answer() != Report.Answer.TRUE", replace: "true"}
-- {rule: a waiting group gets a live pass when it is due, file: reconcile/GroupEvaluator.java, find: "var overdue = group.requeue == Requeue.WAITING && isDue(group);", replace: "var overdue = false;"}
+- {rule: a waiting group gets a live pass when it is due, file: reconcile/GroupEvaluator.java, find: "var overdue = group.requeue == Requeue.WAITING &&", replace: "var overdue = false &&"}
 - {rule: events do not postpone the requeue, file: reconcile/GroupEvaluator.java, find: "requested - deadline < 0 ? requested : deadline;", replace: "requested;"}
 - {rule: a cached pass sees the operator's own writes, file: port/cache/OwnWrites.java, find: "if (written != null && ObjectVersions.isNewer(written, cached))", replace: "if (false)"}
 - {rule: a node that seems silent is asked for, file: observe/heartbeat/Heartbeats.java, find: "|| quiet >= counts && beat.readAt() - beat.seenAt() < counts", replace: ""}

@@ -113,7 +113,6 @@ public final class OperatorClient implements AutoCloseable {
                     }
                     consecutiveFailures++;
                     var timedOut = e.getCause() instanceof HttpTimeoutException;
-
                     refused = e.getCause() instanceof ConnectException;
                     var connected = !timedOut && !refused;
                     timeouts = connected ? 0 : timeouts + (timedOut ? 1 : 0);

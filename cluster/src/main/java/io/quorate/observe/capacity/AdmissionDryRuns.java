@@ -116,7 +116,6 @@ public final class AdmissionDryRuns {
     }
 
     private static Pod probe(Pod next, Pod running) {
-
         var labels = new HashMap<>(running.getMetadata().getLabels());
         labels.putAll(next.getMetadata().getLabels());
         return new PodBuilder(next).editMetadata().withName("quorate-next-pod").withLabels(labels)

@@ -117,8 +117,10 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
      * which the group has nothing: no proof rests on that record, and a reservation on a stale one fails.
      */
     public Optional<ConfigMap> latestNodeRecord(String namespace, String name) {
-        return shared.nodeRecords.latest(name).filter(_ -> mode == ReadMode.LIVE_AFTER_EVENT)
-                .or(() -> configMap(namespace, name));
+        var acceptsLatest = mode == ReadMode.LIVE_AFTER_EVENT;
+        return acceptsLatest && !shared.nodeRecords.needsLiveRead(name)
+                ? shared.nodeRecords.latest(name)
+                : configMap(namespace, name);
     }
 
     /**

@@ -7,6 +7,7 @@ import java.net.HttpURLConnection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -22,6 +23,8 @@ final class NodeRecordCache {
 
     private final LongSupplier nanoTime;
     private final Map<String, Version> versions = new ConcurrentHashMap<>();
+    /** The records whose last write failed, and which have not been read since. */
+    private final Set<String> unknown = ConcurrentHashMap.newKeySet();
     private final Map<String, Object> writeLocks = new ConcurrentHashMap<>();
 
     /** @param nanoTime the operator's monotonic clock */
@@ -39,6 +42,11 @@ final class NodeRecordCache {
         return Optional.ofNullable(versions.get(name)).map(Version::map);
     }
 
+    /** Returns whether {@link #latest} is known to be unreliable for this record. */
+    boolean needsLiveRead(String name) {
+        return unknown.contains(name);
+    }
+
     /** Returns the record if the API server returned it to any group at or after that time. */
     Optional<ConfigMap> liveSince(String name, long since) {
         return Optional.ofNullable(versions.get(name))
@@ -48,6 +56,7 @@ final class NodeRecordCache {
     /** Stores the result of a live read, which is empty if the ConfigMap does not exist. */
     void onLiveRead(String name, Optional<ConfigMap> result) {
         result.ifPresentOrElse(this::storeResponse, () -> versions.remove(name));
+        unknown.remove(name);
     }
 
     private void storeResponse(ConfigMap map) {
@@ -85,6 +94,7 @@ final class NodeRecordCache {
                 storeResponse(written);
                 return written;
             } catch (ApiException e) {
+                unknown.add(name);
                 versions.remove(name);
                 throw e;
             }

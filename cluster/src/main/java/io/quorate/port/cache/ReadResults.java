@@ -1,6 +1,5 @@
 package io.quorate.port.cache;
 
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.HashMap;
@@ -31,11 +30,11 @@ final class ReadResults {
 
     /**
      * Drops the results for watched kinds that may have changed: all pods, objects that were not found, and objects that have
-     * changed. A record that was not found stays, because the API server rejects the creation of a record that exists by now.
+     * changed.
      */
     void invalidateChanged(Predicate<HasMetadata> hasChanged) {
         results.entrySet().removeIf(e -> e.getKey().isWatched() && (e.getKey().is(Pod.class)
-                || e.getValue().isEmpty() && !e.getKey().is(ConfigMap.class)
+                || e.getValue().isEmpty()
                 || e.getValue().stream().anyMatch(hasChanged)));
     }
 

@@ -40,10 +40,12 @@ public final class SharedReads {
         return new CachingApi(cache.mode(), cache, this);
     }
 
-    /** Returns whether the informer has the group, and no operator has written its status yet. */
-    public boolean isNewGroup(String namespace, String name) {
+    /** Returns whether the informers lack what a plan needs: the group has no full status yet, and either no epoch or no cached record. */
+    public boolean isNewGroup(String namespace, String name, String recordName) {
         return informers.get().group(namespace, name)
-                .filter(SharedReads::isNew).isPresent();
+                .filter(g -> isNew(g) || g.getStatus().observedGeneration() == null
+                        && informers.get().groupRecord(namespace, recordName).isEmpty())
+                .isPresent();
     }
 
     static boolean isNew(ResourceGroup group) {

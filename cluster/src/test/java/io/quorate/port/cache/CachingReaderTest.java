@@ -1,6 +1,7 @@
 package io.quorate.port.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -10,6 +11,7 @@ import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.fixture.Manifests;
+import io.quorate.port.ApiException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -252,5 +254,17 @@ class CachingReaderTest {
 
         assertThat(group.cache.results().findPod("shop", "db-0")).isEmpty();
         assertThat(group.cache.tryResumeLive(_ -> false)).isFalse();
+    }
+
+    @Test
+    void a_node_record_that_the_informer_lacks_is_read_after_its_creation_has_failed() {
+        var record = nodeRecord().edit().editMetadata().withResourceVersion(null).endMetadata().build();
+        client.resource(record).create();
+        group.cache.beginLiveAfterEvent();
+        assertThat(group.api().latestNodeRecord("quorate-system", "node-w1")).isEmpty();
+
+        assertThatExceptionOfType(ApiException.class).isThrownBy(() -> group.api().create(record));
+
+        assertThat(group.api().latestNodeRecord("quorate-system", "node-w1")).isPresent();
     }
 }

@@ -72,6 +72,6 @@ class ReadResultsTest {
         results.invalidateChanged(changed::equals);
 
         assertThat(List.of(PODS, missingFence, missingRecord, CacheKey.of(unchanged), CacheKey.of(changed)))
-                .filteredOn(key -> results.get(key).isPresent()).containsExactly(missingRecord, CacheKey.of(unchanged));
+                .filteredOn(key -> results.get(key).isPresent()).containsExactly(CacheKey.of(unchanged));
     }
 }

@@ -57,6 +57,10 @@ class ManifestsTest {
         Files.writeString(dir.resolve("kustomization.yaml"), """
                 resources: ["file://%s//manifests?ref=main"]
                 images: [{name: quorate/operator, newName: registry.example.com/quorate, newTag: "7"}]
+                # The shared cluster has this webhook with a URL, into which a Service cannot be merged.
+                patches:
+                - target: {kind: ValidatingWebhookConfiguration, name: quorate-drain}
+                  patch: '[{"op": "replace", "path": "/metadata/name", "value": "quorate-drain-dry-run"}]'
                 """.formatted(repository.getParent()));
 
         var rendered = plane.client().load(new ByteArrayInputStream(plane.kubectl("apply", "--dry-run=server",
