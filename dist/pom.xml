@@ -33,6 +33,23 @@
       <artifactId>quorate-agent</artifactId>
     </dependency>
     <dependency>
+      <!-- For the operator's training run. It is not part of the image. -->
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-server-mock</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <!-- Its older versions would replace the client's in the image. -->
+        <exclusion>
+          <groupId>io.vertx</groupId>
+          <artifactId>vertx-web-common</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.vertx</groupId>
+          <artifactId>vertx-auth-common</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -259,7 +276,35 @@
             </configuration>
           </execution>
           <execution>
-            <id>aot-cache</id>
+            <id>operator-aot-cache</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>java</executable>
+              <classpathScope>compile</classpathScope>
+              <arguments>
+                <argument>--sun-misc-unsafe-memory-access=allow</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-cp</argument>
+                <classpath/>
+                <argument>io.quorate.dist.OperatorRehearsal</argument>
+                <argument>${image}/runtime/bin/java</argument>
+                <argument>-XX:AOTCacheOutput=${image}/quorate.aot</argument>
+                <argument>-Xlog:aot=error</argument>
+                <argument>-XX:+UnlockDiagnosticVMOptions</argument>
+                <argument>-XX:-AOTAdapterCaching</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-jar</argument>
+                <argument>${image}/quorate.jar</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Only the archive gets this cache. With the operator's cache, each command would first load all of the operator's classes. -->
+            <id>cli-aot-cache</id>
             <phase>package</phase>
             <goals>
               <goal>exec</goal>
@@ -267,14 +312,14 @@
             <configuration>
               <executable>${image}/runtime/bin/java</executable>
               <arguments>
-                <argument>-XX:AOTCacheOutput=${image}/quorate.aot</argument>
+                <argument>-XX:AOTCacheOutput=${project.build.directory}/cli.aot</argument>
                 <argument>-Xlog:aot=error</argument>
                 <argument>-XX:+UnlockDiagnosticVMOptions</argument>
                 <argument>-XX:-AOTAdapterCaching</argument>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-cp</argument>
                 <argument>${image}/quorate.jar</argument>
-                <argument>io.quorate.dist.Rehearsal</argument>
+                <argument>io.quorate.dist.CliRehearsal</argument>
                 <argument>../examples/postgresql.yaml</argument>
                 <argument>../examples/fencing-method.yaml</argument>
                 <argument>../examples/relocation.yaml</argument>
@@ -378,6 +423,7 @@
               <outputName>sbom.cdx</outputName>
               <outputFormat>json</outputFormat>
               <projectType>application</projectType>
+              <includeProvidedScope>false</includeProvidedScope>
               <skipAttach>true</skipAttach>
             </configuration>
           </execution>
@@ -395,6 +441,7 @@
             </goals>
             <configuration>
               <outputDirectory>${image}</outputDirectory>
+              <excludedScopes>provided</excludedScopes>
               <excludedGroups>io\.quorate</excludedGroups>
               <failOnMissing>true</failOnMissing>
             </configuration>

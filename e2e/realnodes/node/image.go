@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"strings"
+	"time"
 )
 
 type object map[string]any
@@ -25,7 +26,7 @@ func image(name, file string) error {
 	if err != nil {
 		return err
 	}
-	return pack(name, file, object{"Entrypoint": []string{"/node"}}, entry{"node", 0o755, program})
+	return pack(name, file, object{"Entrypoint": []string{"/node"}}, entry{name: "node", mode: 0o755, content: program})
 }
 
 // imageOf writes one that has the files of a folder, and the configuration given as JSON.
@@ -45,11 +46,11 @@ func imageOf(name, file, folder, config string) error {
 		}
 		inside := strings.TrimPrefix(path, folder+"/")
 		if found.IsDir() {
-			entries = append(entries, entry{inside + "/", int64(info.Mode().Perm()), nil})
+			entries = append(entries, entry{name: inside + "/", mode: int64(info.Mode().Perm())})
 			return nil
 		}
 		content, err := os.ReadFile(path)
-		entries = append(entries, entry{inside, int64(info.Mode().Perm()), content})
+		entries = append(entries, entry{inside, int64(info.Mode().Perm()), content, info.ModTime()})
 		return err
 	})
 	if err != nil {
@@ -75,8 +76,8 @@ func pack(name, file string, said object, files ...entry) error {
 	found["annotations"] = object{"io.containerd.image.name": name}
 	index := text(object{"schemaVersion": 2, "mediaType": "application/vnd.oci.image.index.v1+json",
 		"manifests": []object{found}})
-	whole, err := archive(entry{"oci-layout", 0o644, text(object{"imageLayoutVersion": "1.0.0"})},
-		entry{"index.json", 0o644, index}, blob(layer), blob(config), blob(manifest))
+	whole, err := archive(entry{name: "oci-layout", mode: 0o644, content: text(object{"imageLayoutVersion": "1.0.0"})},
+		entry{name: "index.json", mode: 0o644, content: index}, blob(layer), blob(config), blob(manifest))
 	if err != nil {
 		return err
 	}
@@ -87,6 +88,8 @@ type entry struct {
 	name    string
 	mode    int64
 	content []byte
+	// Kept as in a Dockerfile's COPY, because the JVM rejects an AOT cache if the times of its libraries have changed.
+	modified time.Time
 }
 
 func archive(entries ...entry) ([]byte, error) {
@@ -99,7 +102,7 @@ func archive(entries ...entry) ([]byte, error) {
 	out.Grow(size)
 	writer := tar.NewWriter(&out)
 	for _, e := range entries {
-		if err := writer.WriteHeader(&tar.Header{Name: e.name, Mode: e.mode, Size: int64(len(e.content))}); err != nil {
+		if err := writer.WriteHeader(&tar.Header{Name: e.name, Mode: e.mode, Size: int64(len(e.content)), ModTime: e.modified}); err != nil {
 			return nil, err
 		}
 		if _, err := writer.Write(e.content); err != nil {
@@ -111,7 +114,7 @@ func archive(entries ...entry) ([]byte, error) {
 }
 
 func blob(content []byte) entry {
-	return entry{fmt.Sprintf("blobs/sha256/%x", sha256.Sum256(content)), 0o644, content}
+	return entry{name: fmt.Sprintf("blobs/sha256/%x", sha256.Sum256(content)), mode: 0o644, content: content}
 }
 
 func described(kind string, content []byte) object {

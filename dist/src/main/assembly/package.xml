@@ -9,15 +9,20 @@
       <source>${project.build.directory}/status.aot</source>
       <outputDirectory>/</outputDirectory>
     </file>
+    <file>
+      <source>${project.build.directory}/cli.aot</source>
+      <outputDirectory>/</outputDirectory>
+    </file>
   </files>
   <fileSets>
     <fileSet>
       <directory>${image}</directory>
       <outputDirectory>/</outputDirectory>
-      <!-- Agents run from the image. -->
+      <!-- The operator and the agents run from the image. -->
       <excludes>
         <exclude>quorate-agent.jar</exclude>
         <exclude>quorate-guard.jar</exclude>
+        <exclude>quorate.aot</exclude>
         <exclude>agent.aot</exclude>
         <exclude>guard.aot</exclude>
       </excludes>

@@ -1,2 +1,2 @@
-/** The entry point of the image and the archive, and the training run for their AOT cache. */
+/** The entry point of the image and the archive, and the training runs for their AOT caches. */
 package io.quorate.dist;

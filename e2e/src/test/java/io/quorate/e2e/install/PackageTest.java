@@ -96,6 +96,16 @@ class PackageTest {
     }
 
     @Test
+    void the_sbom_lists_the_libraries_of_the_image() throws IOException {
+        var components = new ObjectMapper().readTree(OperatorImage.FILES.resolve("sbom.cdx.json").toFile())
+                .get("components");
+
+        assertThat(OperatorImage.FILES.resolve("lib").toFile().list()).containsExactlyInAnyOrderElementsOf(
+                components.valueStream().map(c -> c.get("name").asText() + "-" + c.get("version").asText() + ".jar")
+                        .toList());
+    }
+
+    @Test
     void the_packaged_chart_renders_like_the_source_chart(ControlPlane plane) {
         assertThat(plane.helm("template", "quorate", archive("tgz").toString(), "--include-crds")).isEqualTo(
                 plane.helm("template", "quorate", CHECKOUT.resolve("charts/quorate").toString(), "--include-crds"));

@@ -16,6 +16,7 @@ import io.quorate.e2e.fixture.realnode.RealCluster;
 import io.quorate.e2e.fixture.realnode.Story;
 import io.quorate.e2e.process.CommandFailed;
 import io.quorate.e2e.realnode.OperatorImage;
+import io.quorate.e2e.realnode.RealNode;
 import io.quorate.sampling.Area;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -66,6 +67,11 @@ class OperatorPodTest {
                 System.out.printf("From helm install to the first active group: %d s%n",
                         Duration.between(start, Instant.now()).toSeconds());
                 assertThat(plane.helm("test", "quorate", "--namespace", Cluster.INSTALLED)).contains("Succeeded");
+
+                assertThat(
+                        memoryMaps(story.node(Integer.parseInt(nodesWithLeaderFirst(plane).getFirst().substring(1)))))
+                        .as("The JVM silently runs without an AOT cache that it rejects")
+                        .contains("/quorate/quorate.aot");
 
                 story.node(1).powerOff();
                 story.awaitReason("Stalled", "FenceNeeded");
@@ -169,6 +175,10 @@ class OperatorPodTest {
                                 container -> assertThat(container.getRestartCount()).as(container.getName()).isZero());
             }
         }
+    }
+
+    private static String memoryMaps(RealNode node) {
+        return node.shell("cat /proc/$(pgrep -n -f 'quorate[.]jar')/maps");
     }
 
     private static void installWithAgents(ControlPlane plane, String values) {

@@ -8,11 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The training run for the AOT cache of the operator and the command line. It runs the part of their startup that needs no API server.
+ * The training run for the AOT cache of the command line. It runs the part of its startup that needs no API server.
  */
-final class Rehearsal {
+final class CliRehearsal {
 
-    private Rehearsal() {}
+    private CliRehearsal() {}
 
     /** @param manifests files to deserialise, in place of responses from the API server */
     public static void main(String[] manifests) throws IOException {
