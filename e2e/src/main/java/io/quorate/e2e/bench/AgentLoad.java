@@ -1,8 +1,6 @@
 package io.quorate.e2e.bench;
 
 import io.fabric8.kubernetes.api.model.NodeBuilder;
-import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.Installation;
 import io.quorate.e2e.cluster.OperatorMetrics;
@@ -12,30 +10,22 @@ import io.quorate.e2e.narrate.DemoStory;
 import io.quorate.e2e.narrate.Timeline;
 import io.quorate.e2e.process.Parallel;
 import io.quorate.e2e.process.Ports;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
+import java.util.stream.IntStream;
 
 /** {@code e2e/bench agents}: what many agents cost the operator, at rest and after a change of leader. Their nodes send no heartbeats. */
 final class AgentLoad implements DemoStory {
 
     private static final String NAMESPACE = "quorate-system";
-    private static final String ACCOUNT = "quorate-agent";
+
     private static final Duration REST = Duration.ofMinutes(1);
 
     private record Replica(OperatorProcess process, int agentPort, OperatorMetrics metrics) {}
@@ -45,7 +35,7 @@ final class AgentLoad implements DemoStory {
     private final Timeline timeline;
     private final Check check;
     private final List<Replica> replicas = new CopyOnWriteArrayList<>();
-    private final List<SimulatedAgent> agents = new CopyOnWriteArrayList<>();
+    private final AgentFleet fleet;
     private final List<String> rows = new ArrayList<>();
 
     AgentLoad(int size, ControlPlane plane, Path chart, Timeline timeline) {
@@ -53,18 +43,19 @@ final class AgentLoad implements DemoStory {
         this.plane = plane;
         this.timeline = timeline;
         check = new Check(timeline, () -> {}, Duration.ofMinutes(5));
-        Installation.install(plane, chart, NAMESPACE, "--set", "agent.operatorURL=https://127.0.0.1:1", "--set",
-                "agent.nodeSelector.none=none");
+        Installation.install(plane, chart, NAMESPACE, AgentFleet.CHART_OPTIONS.toArray(String[]::new));
+        fleet = new AgentFleet(plane);
     }
 
     @Override
     public List<String> play() {
         timeline.does("Start an operator and " + size + " agents, and then a standby");
         var leader = startReplica();
-        check.becomes("The operator has published its CA", () -> caBundle().isEmpty() ? "no bundle; " : "");
-        var tls = context(trustManagers(caBundle()));
-        Parallel.each(0, size, i -> agents.add(new SimulatedAgent(i, token(i), tls, this::anyPort)));
-        awaitServedBy(leader);
+        var nodes = IntStream.range(0, size).mapToObj("node-%04d"::formatted).toList();
+        Parallel.each(0, size, i -> plane.client()
+                .resource(new NodeBuilder().withNewMetadata().withName(nodes.get(i)).endMetadata().build()).create());
+        fleet.start(nodes, this::anyPort, check);
+        fleet.awaitServedAt(leader.agentPort(), check);
         var standby = startReplica();
         measureRest(leader);
 
@@ -75,8 +66,9 @@ final class AgentLoad implements DemoStory {
         check.becomes("The standby leads",
                 () -> leaseHolder().isEmpty() || leaseHolder().equals(holder) ? "not yet; " : "");
         var changedAt = Instant.now();
-        awaitServedBy(standby);
-        var times = agents.stream().map(a -> Duration.between(changedAt, a.served().orElseThrow().since())).sorted()
+        fleet.awaitServedAt(standby.agentPort(), check);
+        var times = fleet.agents().stream().map(a -> Duration.between(changedAt, a.served().orElseThrow().since()))
+                .sorted()
                 .toList();
         rows.add(
                 "The standby led %.1f s after the leader was killed. It served half of the agents %.1f s later, and all %.1f s later."
@@ -99,15 +91,15 @@ final class AgentLoad implements DemoStory {
                                 leader.metrics().requests().since(requests).all(), leader.process().memory()));
     }
 
-    private long polls() { return agents.stream().mapToLong(SimulatedAgent::polls).sum(); }
+    private long polls() { return fleet.agents().stream().mapToLong(SimulatedAgent::polls).sum(); }
 
     private static double seconds(Duration time) { return time.toMillis() / 1000.0; }
 
     private Replica startReplica() {
         var ports = Ports.choose();
-        var replica = new Replica(
-                OperatorProcess.start(plane, NAMESPACE, Map.of("QUORATE_AGENT_PORT", Integer.toString(ports.peer()),
-                        "QUORATE_AGENT_HOST", "127.0.0.1", "QUORATE_HTTP_PORT", Integer.toString(ports.api()))),
+        var settings = new HashMap<>(AgentFleet.operatorSettings(ports.peer()));
+        settings.put("QUORATE_HTTP_PORT", Integer.toString(ports.api()));
+        var replica = new Replica(OperatorProcess.start(plane, NAMESPACE, settings),
                 ports.peer(),
                 new OperatorMetrics(ports.api()));
         replicas.add(replica);
@@ -119,63 +111,10 @@ final class AgentLoad implements DemoStory {
         return replicas.get(ThreadLocalRandom.current().nextInt(replicas.size())).agentPort();
     }
 
-    private void awaitServedBy(Replica replica) {
-        check.becomes("The leader serves all agents", () -> Check.differs("the number served",
-                agents.stream().flatMap(a -> a.served().stream()).filter(s -> s.port() == replica.agentPort()).count(),
-                (long) size));
-    }
-
     private String leaseHolder() {
         var holder = plane.client().leases().inNamespace(NAMESPACE).withName("quorate").get().getSpec()
                 .getHolderIdentity();
         return holder == null ? "" : holder;
-    }
-
-    private String caBundle() {
-        return plane.client().configMaps().inNamespace(NAMESPACE).withName("quorate-agents").get().getData()
-                .get("ca.crt");
-    }
-
-    /** Creates a node and a pod on it, and returns a token that is bound to that pod. */
-    private String token(int number) {
-        var client = plane.client();
-        var name = "node-%04d".formatted(number);
-        client.resource(new NodeBuilder().withNewMetadata().withName(name).endMetadata().build()).create();
-        var pod = client
-                .resource(new PodBuilder().withNewMetadata().withNamespace(NAMESPACE).withName(name).endMetadata()
-                        .withNewSpec()
-                        .withNodeName(name).withServiceAccountName(ACCOUNT).addNewToleration().withOperator("Exists")
-                        .endToleration()
-                        .addNewContainer().withName("agent").withImage("none").endContainer().endSpec().build())
-                .create();
-        return client.serviceAccounts().inNamespace(NAMESPACE).withName(ACCOUNT)
-                .tokenRequest(new TokenRequestBuilder().withNewSpec().withAudiences("quorate")
-                        .withNewBoundObjectRef("v1", "Pod", name, pod.getMetadata().getUid()).endSpec().build())
-                .getStatus().getToken();
-    }
-
-    private static TrustManager[] trustManagers(String pem) {
-        try {
-            var store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            store.setCertificateEntry("operator", CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII))));
-            var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(store);
-            return factory.getTrustManagers();
-        } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static SSLContext context(TrustManager[] trust) {
-        try {
-            var context = SSLContext.getInstance("TLS");
-            context.init(null, trust, null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     @Override
@@ -188,19 +127,11 @@ final class AgentLoad implements DemoStory {
     public List<String> costs() { return List.copyOf(rows); }
 
     @Override
-    public Duration firstReady() { return Duration.ZERO; }
-
-    @Override
-    public void look() {
-        // There are no groups to show.
-    }
-
-    @Override
     public List<String> toTry() { return List.of("kubectl -n " + NAMESPACE + " get lease quorate"); }
 
     @Override
     public void close() {
-        agents.forEach(SimulatedAgent::close);
+        fleet.close();
         replicas.forEach(replica -> replica.process().close());
     }
 }

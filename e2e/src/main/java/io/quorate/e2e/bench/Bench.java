@@ -18,7 +18,7 @@ public final class Bench implements DemoStory {
 
     /** The benchmarks, named as on the command line. */
     enum Scenario {
-        FAILOVER, LOSS, SCALE, MEMORY, CLI, AGENTS
+        FAILOVER, LOSS, VOTES, SCALE, MEMORY, CLI, AGENTS
     }
 
     /**
@@ -30,7 +30,7 @@ public final class Bench implements DemoStory {
     public record Size(Scenario scenario, int nodes, int groups) {
 
         private static final Pattern ARGUMENT = Pattern
-                .compile("(failover|loss|scale|memory|cli|agents)=(\\d+),(\\d+)");
+                .compile("(failover|loss|votes|scale|memory|cli|agents)=(\\d+),(\\d+)");
 
         /** Parses the arguments of the form {@code SCENARIO=NODES,GROUPS}. */
         public static List<Size> parse(List<String> arguments) {
@@ -43,15 +43,17 @@ public final class Bench implements DemoStory {
         /** Sets the benchmark up on a control plane that nothing else has used. */
         public DemoStory on(ControlPlane plane, Path chart, Timeline timeline) {
             return switch (scenario) {
-                case FAILOVER -> new Bench(plane, chart, timeline, FailoverCost.nodesToCrash(nodes),
+                case FAILOVER -> new Bench(scenario, plane, chart, timeline, FailoverCost.nodesToCrash(nodes),
                         (cluster, check) -> new FailoverCost(cluster, check, timeline).rows(nodes));
-                case LOSS -> new Bench(plane, chart, timeline, List.of(LossCost.LOST_NODE),
-                        (cluster, check) -> new LossCost(cluster, check, timeline).rows(nodes, groups));
-                case SCALE -> new Bench(plane, chart, timeline, List.of(),
+                case LOSS -> new Bench(scenario, plane, chart, timeline, List.of(LossCost.LOST_NODE),
+                        (cluster, check) -> new LossCost(cluster, check, timeline).byFencing(nodes, groups));
+                case VOTES -> new Bench(scenario, plane, chart, timeline, List.of(LossCost.LOST_NODE),
+                        (cluster, check) -> new LossCost(cluster, check, timeline).byVotes(nodes, groups));
+                case SCALE -> new Bench(scenario, plane, chart, timeline, List.of(),
                         (cluster, check) -> new ScaleCost(cluster, check, timeline).rows(nodes, groups));
-                case MEMORY -> new Bench(plane, chart, timeline, List.of(),
+                case MEMORY -> new Bench(scenario, plane, chart, timeline, List.of(),
                         (cluster, check) -> new MemoryCost(cluster, check, timeline).rows(nodes, groups));
-                case CLI -> new Bench(plane, chart, timeline, List.of(), (cluster,
+                case CLI -> new Bench(scenario, plane, chart, timeline, List.of(), (cluster,
                         check) -> new CliCost(cluster, plane, chart.resolve("../..").normalize(), check, timeline)
                                 .rows(nodes, groups));
                 case AGENTS -> new AgentLoad(nodes, plane, chart, timeline);
@@ -65,12 +67,12 @@ public final class Bench implements DemoStory {
     private final List<String> rows = new ArrayList<>();
 
     /** @param measurement returns the lines of the result */
-    private Bench(ControlPlane plane, Path chart, Timeline timeline, List<String> nodesToCrash,
+    private Bench(Scenario scenario, ControlPlane plane, Path chart, Timeline timeline, List<String> nodesToCrash,
             BiFunction<BenchCluster, Check, List<String>> measurement) {
         this.measurement = measurement;
         check = new Check(timeline, () -> {}, Duration.ofMinutes(30));
         timeline.does("Install Quorate and start the operator");
-        cluster = new BenchCluster(plane, chart, nodesToCrash);
+        cluster = new BenchCluster(plane, chart, nodesToCrash, scenario == Scenario.VOTES);
     }
 
     @Override
@@ -87,14 +89,6 @@ public final class Bench implements DemoStory {
 
     @Override
     public List<String> costs() { return List.copyOf(rows); }
-
-    @Override
-    public Duration firstReady() { return Duration.ZERO; }
-
-    @Override
-    public void look() {
-        // A table of thousands of groups would be unreadable, so none is printed.
-    }
 
     @Override
     public List<String> toTry() { return List.of("kubectl get rg -n " + BenchCluster.NAMESPACE); }

@@ -24,12 +24,16 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /**
@@ -84,13 +88,22 @@ final class BenchCluster implements AutoCloseable {
     private final KwokFleet fleet;
     private final Map<String, KwokNode> crashable = new TreeMap<>();
     private final StandInAgent agent;
+    private final boolean withAgents;
+    private final AgentFleet agents;
+    private int agentPort;
     private OperatorProcess operator;
     private OperatorMetrics metrics;
 
-    /** @param crashable the names of the nodes that {@link #crash} accepts */
-    BenchCluster(ControlPlane plane, Path chart, List<String> crashable) {
+    /**
+     * @param crashable the names of the nodes that {@link #crash} accepts
+     * @param withAgents whether the operator serves agents, which {@link #startAgents} then starts
+     */
+    BenchCluster(ControlPlane plane, Path chart, List<String> crashable, boolean withAgents) {
         this.plane = plane;
-        Installation.install(plane, chart, OPERATOR_NAMESPACE);
+        this.withAgents = withAgents;
+        agents = new AgentFleet(plane);
+        Installation.install(plane, chart, OPERATOR_NAMESPACE,
+                (withAgents ? AgentFleet.CHART_OPTIONS : List.<String>of()).toArray(String[]::new));
         create(SETUP);
         fleet = new KwokFleet(plane, "node");
         crashable.forEach(name -> this.crashable.put(name, new KwokNode(plane, name)));
@@ -100,12 +113,24 @@ final class BenchCluster implements AutoCloseable {
     }
 
     void startOperator() {
-        var port = Ports.choose().api();
+        var ports = Ports.choose();
+        agentPort = ports.peer();
+        var settings = new HashMap<>(withAgents ? AgentFleet.operatorSettings(agentPort) : Map.of());
         // Leader election is off, so that all counted requests are for groups.
-        operator = OperatorProcess.start(plane, OPERATOR_NAMESPACE, Map.of("QUORATE_KUBELET_MANAGERS", "kubelet,kwok",
+        settings.putAll(Map.of("QUORATE_KUBELET_MANAGERS", "kubelet,kwok", "QUORATE_LEASE_NAME", "",
+                "QUORATE_HTTP_PORT", Integer.toString(ports.api())));
+        operator = OperatorProcess.start(plane, OPERATOR_NAMESPACE, settings);
+        metrics = new OperatorMetrics(ports.api());
+    }
 
-                "QUORATE_LEASE_NAME", "", "QUORATE_HTTP_PORT", Integer.toString(port)));
-        metrics = new OperatorMetrics(port);
+    /** Starts a simulated agent for each of this many nodes, including the crashable ones. */
+    AgentFleet startAgents(int nodes, Check check) {
+        agents.start(
+                Stream.concat(crashable.keySet().stream(),
+                        IntStream.range(0, nodes - crashable.size()).mapToObj(this::node)).toList(),
+                () -> agentPort, check);
+        agents.awaitServedAt(agentPort, check);
+        return agents;
     }
 
     OperatorProcess operator() { return operator; }
@@ -169,10 +194,13 @@ final class BenchCluster implements AutoCloseable {
     }
 
     static String perGroup(Requests requests, int groups) {
-        return "Each group took %.1f requests: %.1f reads, %.1f writes and %.1f events.".formatted(
+        return "Each group took %.1f requests: %.1f reads, %.1f writes and %.1f events.%n  %s".formatted(
                 (double) requests.all() / groups,
                 (double) requests.reads() / groups, (double) requests.writes() / groups,
-                (double) requests.events() / groups);
+                (double) requests.events() / groups,
+                requests.counts().entrySet().stream().filter(e -> 20 * e.getValue() >= groups)
+                        .map(e -> "%s %.1f".formatted(e.getKey(), (double) e.getValue() / groups))
+                        .collect(Collectors.joining(", ")));
     }
 
     /** Deletes all StatefulSets without a group, and waits until their namespace is gone. */
@@ -213,6 +241,7 @@ final class BenchCluster implements AutoCloseable {
 
     @Override
     public void close() {
+        agents.close();
         operator.close();
         agent.close();
         crashable.values().forEach(KwokNode::close);

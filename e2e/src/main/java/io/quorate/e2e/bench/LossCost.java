@@ -10,25 +10,37 @@ import io.quorate.e2e.process.Parallel;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 /** Measures the failover of many groups that lose the same node, beside the replacement of as many deleted pods without Quorate. */
-final class LossCost {
+record LossCost(BenchCluster cluster, Check check, Timeline timeline) {
 
     static final String LOST_NODE = "lost";
 
-    private final BenchCluster cluster;
-    private final Check check;
-    private final Timeline timeline;
-
-    LossCost(BenchCluster cluster, Check check, Timeline timeline) {
-        this.cluster = cluster;
-        this.check = check;
-        this.timeline = timeline;
+    List<String> byFencing(int nodes, int groups) {
+        addNodes(nodes);
+        return rows(nodes, groups, "the fence", () -> this::fencedAt);
     }
 
-    List<String> rows(int nodes, int groups) {
+    List<String> byVotes(int nodes, int groups) {
+        addNodes(nodes);
+        var agents = cluster.startAgents(nodes, check);
+        var rows = rows(nodes, groups, "the end of the votes' lock", () -> {
+            var lockEnd = agents.lose(LOST_NODE);
+            return () -> lockEnd;
+        });
+        var fences = cluster.client().resources(NodeFence.class).list().getItems().size();
+        check.holds("No group asked for a fence", () -> Check.differs("the number of NodeFences", fences, 0));
+        return rows;
+    }
+
+    private void addNodes(int nodes) {
         timeline.does("Add " + nodes + " nodes");
         cluster.grow(nodes);
+    }
+
+    /** @param afterCrash runs once the node has crashed. It returns a supplier of the earliest time at which the stops could be proven */
+    private List<String> rows(int nodes, int groups, String proof, Supplier<Supplier<Instant>> afterCrash) {
         var plain = replacePlainPods(groups);
         createGroups(nodes - 1, groups);
         cluster.awaitRenewals(check);
@@ -37,12 +49,13 @@ final class LossCost {
         timeline.does("Kill the process of that node");
         try (var moved = cluster.watchGroups(group -> Table.ready(group) && !isOnLostNode(group))) {
             cluster.crash(LOST_NODE);
+            var provableAt = afterCrash.get();
             var lastReady = moved.await(check, "All groups are active on other nodes", groups);
             var requests = cluster.awaitIdle().since(before);
-            var seconds = Arrivals.seconds(fencedAt(), lastReady);
+            var seconds = Arrivals.seconds(provableAt.get(), lastReady);
             return List.of("%d groups lost their active node in a cluster of %d nodes.".formatted(groups, nodes),
-                    "All were ready %.1f s after the fence. Kubernetes replaced as many deleted pods in %.1f s: %.1f times as long."
-                            .formatted(seconds, plain, seconds / plain),
+                    "All were ready %.1f s after %s. Kubernetes replaced as many deleted pods in %.1f s: %.1f times as long."
+                            .formatted(seconds, proof, plain, seconds / plain),
                     "For one of the groups, " + cluster.groups().phases("g0000") + ".",
                     BenchCluster.perGroup(requests, groups));
         }

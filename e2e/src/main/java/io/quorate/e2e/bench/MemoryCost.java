@@ -10,23 +10,13 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /** Measures the operator's memory as the number of groups grows, their idle cost, and a restart of the operator. */
-final class MemoryCost {
+record MemoryCost(BenchCluster cluster, Check check, Timeline timeline) {
 
     /** Larger batches overload two cores until the nodes miss their heartbeats. */
     private static final int BATCH = 250;
     private static final int GROUPS_PER_ROW = 1000;
     /** One period of the operator's periodic reconciliation. */
     private static final Duration IDLE_PERIOD = Duration.ofMinutes(5);
-
-    private final BenchCluster cluster;
-    private final Check check;
-    private final Timeline timeline;
-
-    MemoryCost(BenchCluster cluster, Check check, Timeline timeline) {
-        this.cluster = cluster;
-        this.check = check;
-        this.timeline = timeline;
-    }
 
     List<String> rows(int nodes, int groups) {
         timeline.does("Add " + nodes + " nodes");

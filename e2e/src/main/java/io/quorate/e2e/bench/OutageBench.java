@@ -73,14 +73,6 @@ public final class OutageBench implements DemoStory {
     public List<String> costs() { return List.copyOf(rows); }
 
     @Override
-    public Duration firstReady() { return Duration.ZERO; }
-
-    @Override
-    public void look() {
-        // The benchmark prints no table of groups.
-    }
-
-    @Override
     public List<String> toTry() { return List.of("kubectl get rg,pods -o wide -n " + Postgres.NAMESPACE); }
 
     @Override

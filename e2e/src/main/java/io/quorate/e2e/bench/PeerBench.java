@@ -188,14 +188,6 @@ public final class PeerBench implements DemoStory {
     private static String seconds(Duration time) { return "%.1f s".formatted(time.toMillis() / 1000.0); }
 
     @Override
-    public Duration firstReady() { return Duration.ZERO; }
-
-    @Override
-    public void look() {
-        // The benchmark prints no table of groups.
-    }
-
-    @Override
     public List<String> toTry() { return List.of("kubectl get rg,pods -A -o wide"); }
 
     @Override

@@ -8,17 +8,7 @@ import java.time.Instant;
 import java.util.List;
 
 /** Measures the creation of many groups at once, beside as many StatefulSets without Quorate. */
-final class ScaleCost {
-
-    private final BenchCluster cluster;
-    private final Check check;
-    private final Timeline timeline;
-
-    ScaleCost(BenchCluster cluster, Check check, Timeline timeline) {
-        this.cluster = cluster;
-        this.check = check;
-        this.timeline = timeline;
-    }
+record ScaleCost(BenchCluster cluster, Check check, Timeline timeline) {
 
     List<String> rows(int nodes, int groups) {
         timeline.does("Add " + nodes + " nodes");

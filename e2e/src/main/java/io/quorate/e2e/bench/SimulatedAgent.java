@@ -1,12 +1,14 @@
 package io.quorate.e2e.bench;
 
 import io.quorate.json.Json;
+import io.quorate.wire.Assignment;
 import io.quorate.wire.SyncRequest;
 import io.quorate.wire.SyncResponse;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,13 +22,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 /**
- * The long poll of an agent without groups, with the real agent's timeouts. It has its own token and its own loopback address, because
+ * The long poll of an agent, with the real agent's timeouts. It has its own token and its own loopback address, because
  * the operator limits each source. The JDK's HTTP client would need several threads for each.
  */
 final class SimulatedAgent implements AutoCloseable {
@@ -43,14 +46,23 @@ final class SimulatedAgent implements AutoCloseable {
     private final String token;
     private final SSLContext tls;
     private final IntSupplier service;
+    private final Function<Assignment, SyncRequest.GroupState> state;
+
     private final AtomicLong polls = new AtomicLong();
     private final Thread thread;
     private volatile Optional<Served> served = Optional.empty();
+    private volatile Socket connection = new Socket();
+    private List<Assignment> assignments = List.of();
     private String knownVersion = "";
     private int timeouts;
 
-    /** @param service chooses the port of a replica for each connection, as a Service does */
-    SimulatedAgent(int number, String token, SSLContext tls, IntSupplier service) {
+    /**
+     * @param service chooses the port of a replica for each connection, as a Service does
+     * @param state returns what the agent reports for an assignment
+     */
+    SimulatedAgent(int number, String token, SSLContext tls, IntSupplier service,
+            Function<Assignment, SyncRequest.GroupState> state) {
+        this.state = state;
         this.number = number;
         this.token = token;
         this.tls = tls;
@@ -61,6 +73,15 @@ final class SimulatedAgent implements AutoCloseable {
     Optional<Served> served() { return served; }
 
     long polls() { return polls.get(); }
+
+    /** Closes the connection, as a real agent does when its state has changed during a poll. */
+    void restartPoll() {
+        try {
+            connection.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     private void syncUntilInterrupted() {
         try {
@@ -89,6 +110,7 @@ final class SimulatedAgent implements AutoCloseable {
     private void sync(int port, long maxPolls) throws IOException {
         var address = InetAddress.getByAddress(new byte[]{127, 1, (byte) (number / 250), (byte) (1 + number % 250)});
         try (var plain = new Socket()) {
+            connection = plain;
             var connectTimeout = 1000 * (1 + Math.min(timeouts / 4, 7));
             plain.bind(new InetSocketAddress(address, 0));
             plain.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), connectTimeout);
@@ -99,12 +121,14 @@ final class SimulatedAgent implements AutoCloseable {
             var in = new BufferedInputStream(socket.getInputStream());
             for (var i = 0L; i < maxPolls && !Thread.currentThread().isInterrupted(); i++) {
                 var body = Json.write(new SyncRequest(number + 1L, address.getHostAddress(), 7412, knownVersion,
-                        List.of(), null, Set.of()));
+                        assignments.stream().map(state).toList(), null, Set.of()));
                 socket.getOutputStream()
                         .write(("POST /agents HTTP/1.1\r\nHost: operator\r\nAuthorization: Bearer " + token
                                 + "\r\nContent-Length: " + body.length() + "\r\n\r\n" + body)
                                 .getBytes(StandardCharsets.UTF_8));
-                knownVersion = readResponse(in).version();
+                var response = readResponse(in);
+                knownVersion = response.version();
+                assignments = response.assignments();
                 polls.incrementAndGet();
                 served = served.filter(before -> before.port() == port)
                         .or(() -> Optional.of(new Served(port, Instant.now())));

@@ -8,7 +8,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,6 +20,8 @@ import java.util.stream.Stream;
 public final class OperatorMetrics {
 
     private static final Pattern SAMPLE = Pattern.compile("^(\\w+)(?:\\{(.*)})? (\\S+)$", Pattern.MULTILINE);
+
+    private static final Pattern REQUEST_LABELS = Pattern.compile("method=\"(\\w+)\",resource=\"(\\w+)\"");
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final URI address;
@@ -30,24 +35,44 @@ public final class OperatorMetrics {
      * Counts of API requests. Lease requests are excluded, because the operator probes the API server with one every
      * two seconds, whatever the number of nodes and groups.
      *
-     * @param writes all writes except events
+     * @param counts by method and resource, as in {@code GET pods}
      */
-    public record Requests(long reads, long writes, long events) {
+    public record Requests(SortedMap<String, Long> counts) {
 
         public Requests since(Requests before) {
-            return new Requests(reads - before.reads, writes - before.writes, events - before.events);
+            var difference = new TreeMap<>(counts);
+            difference.replaceAll((kind, count) -> count - before.counts.getOrDefault(kind, 0L));
+            return new Requests(difference);
         }
 
-        public long all() { return reads + writes + events; }
+        public long all() { return startingWith(""); }
+
+        public long reads() { return startingWith("GET "); }
+
+        public long events() { return startingWith("POST events"); }
+
+        /** Returns the number of all writes except events. */
+        public long writes() {
+            return all() - reads() - events();
+        }
+
+        private long startingWith(String prefix) {
+            return counts.entrySet().stream().filter(e -> e.getKey().startsWith(prefix)).mapToLong(Map.Entry::getValue)
+                    .sum();
+        }
     }
 
     public Requests requests() {
-        var samples = samples().stream()
-                .filter(s -> !Objects.requireNonNullElse(s.group(2), "").contains("resource=\"leases\"")).toList();
-        var all = sum(samples, "quorate_api_requests_total");
-        var reads = sum(samples, "quorate_api_requests_total", "method=\"GET\"");
-        var events = sum(samples, "quorate_api_requests_total", "method=\"POST\"", "resource=\"events\"");
-        return new Requests(reads, all - reads - events, events);
+        var counts = new TreeMap<String, Long>();
+        for (var sample : samples()) {
+            var labels = REQUEST_LABELS.matcher(Objects.requireNonNullElse(sample.group(2), ""));
+            if (sample.group(1).equals("quorate_api_requests_total") && labels.find()
+                    && !labels.group(2).equals("leases")) {
+                counts.merge(labels.group(1) + " " + labels.group(2), (long) Double.parseDouble(sample.group(3)),
+                        Long::sum);
+            }
+        }
+        return new Requests(counts);
     }
 
     /** Returns the number of groups whose Ready condition is True. */

@@ -15,10 +15,12 @@ public interface DemoStory extends AutoCloseable {
     List<String> costs();
 
     /** How long after the start a group was first ready; zero where that says nothing. */
-    Duration firstReady();
+    default Duration firstReady() {
+        return Duration.ZERO;
+    }
 
-    /** One look at the groups. */
-    void look();
+    /** Prints the groups that have changed. A benchmark prints none. */
+    default void look() {}
 
     /** What to try by hand when all acts are over. */
     List<String> toTry();

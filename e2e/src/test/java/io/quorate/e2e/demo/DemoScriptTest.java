@@ -64,7 +64,7 @@ class DemoScriptTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ''                          | choose a benchmark: cost, failover, loss, scale, memory, cli, agents, outage or soak
+            ''                          | choose a benchmark: cost, failover, loss, votes, scale, memory, cli, agents, outage or soak
             cost --keep                 | cost runs several clusters of fixed sizes: omit --nodes and --keep
             loss scale                  | loss and scale: run one benchmark at a time
             loss --nodes                | --nodes: "" is not a number from 10 to 5000
