@@ -46,7 +46,7 @@ public final class CommandLine {
     private CommandLine() {}
 
     public static void main(String[] args) {
-        // People are told what matters by the commands themselves.
+        // The commands print their own errors, so library logs would only repeat them.
         Logger.getLogger("").setLevel(Level.OFF);
         var charset = StandardCharsets.UTF_8;
         System.exit(run(new PrintWriter(System.out, true, charset), new PrintWriter(System.err, true, charset), args));

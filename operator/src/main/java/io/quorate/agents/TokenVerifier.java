@@ -17,23 +17,11 @@ import org.jose4j.lang.JoseException;
  * Verifies agents' tokens without a request, by making the checks of a TokenReview against a snapshot: the signature, the issuer, the
  * audience, the lifetime, and that the token's service account and pod exist. A token that fails here may just be newer than the snapshot.
  */
-final class TokenVerifier {
+record TokenVerifier(JwksVerificationKeyResolver keys, String audience, Map<String, String> nodesByPodUid,
+        Account account) {
 
     /** The claims that all agents' tokens have in common. A recreated service account has another UID. */
-    private record Account(String issuer, String subject, String uid) {}
-
-    private final JwksVerificationKeyResolver keys;
-    private final String audience;
-    private final Map<String, String> nodesByPodUid;
-    private final Account account;
-
-    private TokenVerifier(JwksVerificationKeyResolver keys, String audience, Map<String, String> nodesByPodUid,
-            Account account) {
-        this.keys = keys;
-        this.audience = audience;
-        this.nodesByPodUid = nodesByPodUid;
-        this.account = account;
-    }
+    record Account(String issuer, String subject, String uid) {}
 
     /**
      * Returns a verifier for tokens of the same issuer and service account as the reviewed one, or empty if the keys do not verify that.
