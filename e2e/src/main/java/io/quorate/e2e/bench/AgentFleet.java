@@ -3,18 +3,13 @@ package io.quorate.e2e.bench;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.quorate.core.voting.LeaseTiming;
+import io.quorate.e2e.cluster.ClientTls;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.narrate.Check;
 import io.quorate.e2e.process.Parallel;
 import io.quorate.wire.Assignment;
 import io.quorate.wire.SyncRequest;
 import io.quorate.wire.VotingConfigJson;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -22,9 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import org.awaitility.Awaitility;
 
 /** The simulated agents of a cluster. They exchange no votes: all vote for the node that has a group's config, until that node is lost. */
@@ -58,7 +50,7 @@ final class AgentFleet implements AutoCloseable {
      */
     void start(List<String> nodes, IntSupplier service, Check check) {
         check.becomes("The operator has published its CA", () -> caBundle().isEmpty() ? "no bundle; " : "");
-        var tls = context(trustManagers(caBundle()));
+        var tls = ClientTls.trusting(caBundle());
         Parallel.each(0, nodes.size(), i -> agents.put(nodes.get(i),
                 new SimulatedAgent(i, token(nodes.get(i)), tls, service,
                         assignment -> state(nodes.get(i), assignment))));
@@ -110,30 +102,6 @@ final class AgentFleet implements AutoCloseable {
                 .tokenRequest(new TokenRequestBuilder().withNewSpec().withAudiences("quorate")
                         .withNewBoundObjectRef("v1", "Pod", name, pod.getMetadata().getUid()).endSpec().build())
                 .getStatus().getToken();
-    }
-
-    private static TrustManager[] trustManagers(String pem) {
-        try {
-            var store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            store.setCertificateEntry("operator", CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII))));
-            var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(store);
-            return factory.getTrustManagers();
-        } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static SSLContext context(TrustManager[] trust) {
-        try {
-            var context = SSLContext.getInstance("TLS");
-            context.init(null, trust, null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     @Override
