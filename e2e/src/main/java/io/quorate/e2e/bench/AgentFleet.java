@@ -67,6 +67,8 @@ final class AgentFleet implements AutoCloseable {
     /** Stops the node's agent, waits for the votes' lock to end, and makes the other agents report that. Returns when the lock ended. */
     Instant lose(String node) {
         agents.remove(node).close();
+        // A voter's last report may be older than its vote. The operator would take the votes for free since that report.
+        agents().forEach(SimulatedAgent::restartPoll);
         Awaitility.await().pollDelay(LeaseTiming.of(LeaseTiming.DEFAULT_HOLD).lock()).until(() -> true);
         var lockEnd = Instant.now();
         holders.values().removeIf(node::equals);
