@@ -11,11 +11,13 @@ public final class Installation {
 
     private Installation() {}
 
+    /** Returns when the API server enforces the chart's admission policies. */
     public static void install(ControlPlane plane, Path chart, String namespace, String... values) {
         var webhook = "admission.webhookURL=https://127.0.0.1:" + Ports.choose().api();
         plane.helm(Stream.concat(Stream.of("install", "quorate", chart.toString(), "--namespace", namespace,
                 "--create-namespace", "--set", "operator.enabled=false", "--set", webhook), Stream.of(values))
                 .toArray(String[]::new));
+        AdmissionPolicies.awaitEnforced(plane.client());
     }
 
     /**

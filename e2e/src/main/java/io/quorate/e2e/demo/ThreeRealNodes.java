@@ -3,6 +3,7 @@ package io.quorate.e2e.demo;
 import static io.quorate.e2e.narrate.Check.differs;
 
 import io.quorate.core.voting.Member;
+import io.quorate.e2e.cluster.AdmissionPolicies;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.Groups;
 import io.quorate.e2e.cluster.NodeNetwork;
@@ -156,6 +157,7 @@ public final class ThreeRealNodes implements DemoStory {
                 "operator.enabled=false", "--set", "agent.operatorURL=https://" + host + ":" + port, "--set",
                 "operator.image.repository=" + OperatorImage.REPOSITORY, "--set-string",
                 "operator.image.tag=" + OperatorImage.TAG);
+        AdmissionPolicies.awaitEnforced(plane.client());
         operator = OperatorProcess.start(plane, OPERATOR,
                 Map.of("QUORATE_AGENT_PORT", port, "QUORATE_AGENT_HOST", host));
     }

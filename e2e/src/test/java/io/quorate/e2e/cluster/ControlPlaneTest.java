@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.quorate.e2e.binaries.Binaries;
+import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.kwok.KwokNode;
 import io.quorate.e2e.process.ChildProcess;
@@ -176,6 +178,22 @@ class ControlPlaneTest {
                     assertThat(write.namespace()).isEqualTo(NAMESPACE);
                     assertThat(write.code()).isEqualTo(403);
                 });
+    }
+
+    @Test
+    void the_charts_policies_are_enforced_as_soon_as_the_installation_returns() {
+        var probe = plane.client()
+                .resource(pod("quorate-gate-check", "", Map.of("quorate.io/group", "quorate-gate-check")))
+                .inNamespace(NAMESPACE).dryRun();
+        var record = plane.client().resource(new ConfigMapBuilder().withNewMetadata().withName("forged")
+                .addToLabels("quorate.io/record", "group").endMetadata().build()).inNamespace(NAMESPACE).dryRun();
+        assertThat(List.of(probe.create(), record.create())).doesNotContainNull();
+
+        Cluster.install(plane);
+
+        // Before Kubernetes 1.36, the webhook rejects the pod, because no operator serves it.
+        assertThatThrownBy(probe::create).message().containsAnyOf("is put on new pods", "gate.quorate.io");
+        assertThatThrownBy(record::create).hasMessageContaining("only the operator may create");
     }
 
     @Test

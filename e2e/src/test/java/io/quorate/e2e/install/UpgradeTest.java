@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.e2e.binaries.Binaries;
+import io.quorate.e2e.cluster.AdmissionPolicies;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.Groups;
 import io.quorate.e2e.cluster.OperatorProcess;
@@ -30,6 +31,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -79,6 +81,7 @@ class UpgradeTest {
     private void upgradeAndRollBack(ReleasedOperator released) throws IOException {
         plane.helm("install", "quorate", released.chart().toString(), "--namespace", Cluster.INSTALLED,
                 "--create-namespace");
+        AdmissionPolicies.awaitEnforced(plane.client());
         try (var old = OperatorProcess.start(plane, Cluster.INSTALLED, released.classes(), SETTINGS)) {
             create();
             until("all are active", () -> Stream.concat(STATIONARY.stream(), Stream.of("moves"))
@@ -95,6 +98,7 @@ class UpgradeTest {
                     assertThat(groups.epoch("moves")).isEqualTo(2);
 
                     plane.helm("rollback", "quorate", "1", "--namespace", Cluster.INSTALLED);
+                    AdmissionPolicies.awaitEnforced(plane.client());
                     try (var _ = OperatorProcess.start(plane, Cluster.INSTALLED, released.classes(), SETTINGS)) {
                         next.signal("TERM");
                         changeOwners("worker-1", "worker-2", "worker-3");
@@ -127,6 +131,7 @@ class UpgradeTest {
             HelmHook.applyCrds(plane);
             return "Succeeded";
         }, "upgrade", "quorate", CHART, "--namespace", Cluster.INSTALLED);
+        AdmissionPolicies.awaitEnforced(plane.client());
         assertThat(installed()).contains("notReadyFor");
         assertThat(plane.kubectl("get", "serviceaccounts,clusterroles,clusterrolebindings", "-A"))
                 .doesNotContain(HelmHook.APPLY_CRDS);
@@ -172,8 +177,14 @@ class UpgradeTest {
                 TreeMap::new));
     }
 
-    private static void until(String situation, Callable<Boolean> holds) {
-        await(situation).atMost(Scene.PATIENCE).pollInterval(Duration.ofMillis(500)).ignoreExceptions().until(holds);
+    private void until(String situation, Callable<Boolean> holds) {
+        try {
+            await(situation).atMost(Scene.PATIENCE).pollInterval(Duration.ofMillis(500)).ignoreExceptions()
+                    .until(holds);
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError(
+                    e.getMessage() + "\n" + plane.kubectl("get", "rg,pods", "-n", "shop", "-o", "wide"), e);
+        }
     }
 
     /** Records every status of a stationary group that is not Ready. */
