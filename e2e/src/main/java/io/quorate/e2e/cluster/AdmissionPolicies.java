@@ -4,15 +4,17 @@ import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
 /**
  * Waits until the API server enforces the admission policies that it has stored. It reloads them once a second, so a pod that is
  * created right after {@code helm install} can miss the scheduling gate.
  *
- * <p>Each reload covers all policies of a kind, and the API server's caches receive them in order. So when a new marker policy is
- * enforced, all earlier ones of its kind are too. A marker rejects the ConfigMap that has its name.
+ * <p>The API server's caches receive the policies of a kind in order. So when a new marker policy is enforced, all earlier ones of its
+ * kind are cached, and the later reload that drops the marker includes them all. A marker rejects the ConfigMap that has its name.
  */
 public final class AdmissionPolicies {
 
@@ -54,20 +56,18 @@ public final class AdmissionPolicies {
     private AdmissionPolicies() {}
 
     public static void awaitEnforced(KubernetesClient client) {
-        if (client.supports("admissionregistration.k8s.io/v1", "MutatingAdmissionPolicy")) {
-            awaitMarker(client, MUTATING_MARKER);
-        }
-        awaitMarker(client, VALIDATING_MARKER);
-    }
+        var manifests = client.supports("admissionregistration.k8s.io/v1", "MutatingAdmissionPolicy")
+                ? List.of(MUTATING_MARKER, VALIDATING_MARKER)
+                : List.of(VALIDATING_MARKER);
+        var markers = manifests.stream()
+                .collect(Collectors.toMap(_ -> "marker-" + UUID.randomUUID(), manifest -> manifest));
 
-    private static void awaitMarker(KubernetesClient client, String manifest) {
-        // The name is unique, because a deleted marker also stays in effect until the next reload.
-        var name = "marker-" + UUID.randomUUID();
-        var marker = client.resourceList(manifest.formatted(name));
-        marker.create();
-        Awaitility.await("the API server enforces the admission policies").atMost(TIMEOUT)
-                .until(() -> isRejectedByMarker(client, name));
-        marker.delete();
+        markers.forEach((name, manifest) -> client.resourceList(manifest.formatted(name)).create());
+        Awaitility.await("the marker policies are enforced").atMost(TIMEOUT)
+                .until(() -> markers.keySet().stream().allMatch(name -> isRejectedByMarker(client, name)));
+        markers.forEach((name, manifest) -> client.resourceList(manifest.formatted(name)).delete());
+        Awaitility.await("the marker policies are no longer enforced").atMost(TIMEOUT)
+                .until(() -> markers.keySet().stream().noneMatch(name -> isRejectedByMarker(client, name)));
     }
 
     private static boolean isRejectedByMarker(KubernetesClient client, String name) {

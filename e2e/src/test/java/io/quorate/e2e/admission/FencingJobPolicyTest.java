@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.quorate.e2e.cluster.AdmissionPolicies;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.Credentials;
 import io.quorate.e2e.fixture.Cluster;
@@ -114,6 +115,7 @@ class FencingJobPolicyTest {
         assertThat(submit("other", PLAIN)).isEqualTo(ALLOWED);
 
         plane.helm("upgrade", "quorate", HelmChart.DIRECTORY, "--namespace", Cluster.INSTALLED, "--reuse-values");
+        AdmissionPolicies.awaitEnforced(plane.client());
 
         awaitAllowed("power", PRIVILEGED);
         assertThat(submit("other", PRIVILEGED)).contains(REMEDY);

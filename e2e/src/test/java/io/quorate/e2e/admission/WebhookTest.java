@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.quorate.e2e.cluster.AdmissionPolicies;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.Credentials;
 import io.quorate.e2e.cluster.Installation;
@@ -160,6 +161,7 @@ class WebhookTest {
     private static void upgrade(ControlPlane plane, String values) {
         plane.helm("upgrade", "quorate", Path.of("../charts/quorate").toAbsolutePath().toString(), "--namespace",
                 Cluster.INSTALLED, "--reuse-values", "--set", values);
+        AdmissionPolicies.awaitEnforced(plane.client());
     }
 
     /** Returns the spec of a new group pod after admission, by a dry run. */

@@ -58,6 +58,7 @@ class SimulateTest {
                     .allMatch(group -> group.ready().holds() && group.votes().equals("3/3")));
             plane.kubectl("create", "clusterrolebinding", "simulator", "--clusterrole=quorate-simulator",
                     "--user=editor");
+            Shop.until(() -> plane.kubectlAs("editor", "auth", "can-i", "list", "nodes").contains("yes"));
 
             assertThat(predictAndCompare(plane, groups, List.of(victims.get("single")))).containsOnly("Moves",
                     "NeedsPerson", "RunsOn");

@@ -4,6 +4,7 @@ import static io.quorate.e2e.fixture.Scene.GROUP;
 import static io.quorate.e2e.fixture.Scene.STATEFUL_SET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.e2e.cluster.AdmissionPolicies;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
@@ -76,6 +77,7 @@ class CompanyPoliciesTest {
     void a_compliant_workload_starts_fails_over_moves_and_is_released(Scene scene) {
         scene.kubectl("label", "namespace", "$0", "pod-security.kubernetes.io/enforce=restricted");
         scene.create(POLICIES.formatted("registry.example"));
+        AdmissionPolicies.awaitEnforced(scene.client());
         var operator = scene.active(STATEFUL_SET.replace("image: none", COMPLIANT));
 
         // The next operator has no earlier answers, and no pod is gated.

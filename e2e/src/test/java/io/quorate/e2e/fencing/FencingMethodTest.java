@@ -2,7 +2,6 @@ package io.quorate.e2e.fencing;
 
 import static io.quorate.e2e.fixture.Scene.STATEFUL_SET;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.FencingMethodStatus;
@@ -11,7 +10,6 @@ import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.e2e.process.CommandFailed;
 import io.quorate.observe.node.Fences;
 import io.quorate.sampling.Area;
 import java.util.Optional;
@@ -136,9 +134,7 @@ class FencingMethodTest {
     }
 
     private static void refused(Scene scene, String manifest, String why) {
-        var file = scene.file(manifest);
-        assertThatThrownBy(() -> scene.kubectl("create", "-f", file, "--as=$0-user")).isInstanceOf(CommandFailed.class)
-                .hasMessageContaining(why);
+        scene.awaitRejection(why, "create", "-f", scene.file(manifest), "--as=$0-user");
     }
 
     private static Optional<FencingMethodStatus> status(Scene scene) {

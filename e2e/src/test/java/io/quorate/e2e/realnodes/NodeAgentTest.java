@@ -3,6 +3,7 @@ package io.quorate.e2e.realnodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.quorate.e2e.cluster.AdmissionPolicies;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
@@ -308,5 +309,6 @@ class NodeAgentTest {
     private static void upgrade(String values) {
         nodes.cluster.plane().helm("upgrade", "quorate", "../charts/quorate", "--namespace", Cluster.INSTALLED,
                 "--reuse-values", "--set", values);
+        AdmissionPolicies.awaitEnforced(nodes.cluster.plane().client());
     }
 }
