@@ -54,7 +54,8 @@ class PrintedTest {
 
         scene.declareOff(1);
         scene.awaitActive(2);
-        scene.until("the events tell that it is ready", s -> told(s).contains("active on " + s.node(2).name()));
+        scene.until("an event sums up the failover",
+                s -> told(s).contains("Failed over from " + lost + " to " + s.node(2).name()));
         assertThat(told(scene)).contains("FenceNeeded", "Power off " + lost,
                 "released its claim on " + lost + " because " + lost + " stopped responding (NodeSilent)",
                 "db-0 on " + lost + " is proven stopped (evidence: OutOfService)",
