@@ -1,10 +1,10 @@
 package io.quorate.mutants;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.quorate.sampling.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,11 +21,16 @@ record Mutant(String rule, String file, String find, String replace) {
 
     private static final Pattern TOKEN = Pattern.compile("\\w+|\\S");
 
+    /** Reads the mutants of all packages. Each package has a YAML file of its own. */
     static List<Mutant> all() throws IOException {
-        try (var yaml = Mutant.class.getResourceAsStream("mutants.yaml")) {
-            return new YAMLMapper().readValue(yaml, new TypeReference<List<Mutant>>() {
-            });
+        var reader = new YAMLMapper().readerForListOf(Mutant.class);
+        var mutants = new ArrayList<Mutant>();
+        try (var files = Files.list(Checkout.ROOT.resolve("operator/src/test/resources/io/quorate/mutants"))) {
+            for (var file : files.sorted().toList()) {
+                mutants.addAll(reader.<List<Mutant>>readValue(file.toFile()));
+            }
         }
+        return mutants;
     }
 
     /** Name of the class that the file holds. */

@@ -1,0 +1,26 @@
+- {rule: what is about to start is suspended no more, file: act/Actor.java, find: ".filter(c -> !\"Suspended\".equals(c.getType()))", replace: ""}
+- {rule: whoever has deleted a pod its volumes are taken away, file: act/Actor.java, find: "if (s.pod().forced()) {", replace: "if (false) {"}
+- {rule: a pod is changed as it was decided on, file: act/Actor.java, find: ".filter(p -> p.getMetadata().getResourceVersion().equals(sight.resourceVersion()));", replace: ";"}
+- {rule: that pod and no other is deleted, file: act/Actor.java, find: "sight.name(), sight.uid(), sight.resourceVersion(), grace", replace: "sight.name(), null, null, grace"}
+- {rule: a refusal that looks like a lost race is told, file: act/Actor.java, find: "&& unchanged(seen, sight).isEmpty()", replace: ""}
+- {rule: a method that the API server does not let begin has not been begun, file: act/FenceActor.java, find: "return new Answer(Answer.Kind.NONE, e.getMessage());", replace: "throw e;"}
+- {rule: what another operator has begun is not begun again, file: act/FenceActor.java, find: "if (e.code() == HttpURLConnection.HTTP_CONFLICT) {", replace: "if (false) {"}
+- {rule: what is refused for good gives way to the next method, file: act/FenceActor.java, find: "if (lasting(e)) {", replace: "if (false) {"}
+- {rule: a node that is another by now is not said to be declared, file: act/FenceActor.java, find: "&& changed(node)) { return false;", replace: "&& changed(node)) { return true;"}
+- {rule: a refused taint that looks like a lost race is told, file: act/FenceActor.java, find: "&& changed(node)) {", replace: ") {"}
+- {rule: a Job whose container runs has begun, file: act/FencingJob.java, find: "status.filter(FencingJob::begun).isPresent()", replace: "false"}
+- {rule: the Job of another fence proves nothing, file: act/FencingJob.java, find: ".noneMatch(o -> o.getUid().equals(fence.getMetadata().getUid()))", replace: ".noneMatch(o -> true)"}
+- {rule: a fencing Job waits for no silent node, file: act/FencingJob.java, find: ": dead.containsAll(bound)", replace: ": false"}
+- {rule: a patch tests the version it was made from, file: act/PodPatch.java, find: "test(\"/metadata/resourceVersion\", pod.getMetadata().getResourceVersion());", replace: ""}
+- {rule: a pod is pinned to the node that was claimed, file: act/PodPatch.java, find: "groupUid).pin(node);", replace: "groupUid).pin(\"n1\");"}
+- {rule: a pod is held by a finalizer, file: act/PodPatch.java, find: "var holding = new PodPatch(pod).finalizer();", replace: "var holding = new PodPatch(pod);"}
+- {rule: a finalizer of others stays, file: act/PodPatch.java, find: "var index = pod.getMetadata().getFinalizers().indexOf(Names.STOP_PROOF);", replace: "var index = 0;"}
+- {rule: the epoch is stamped when the gate opens, file: act/PodPatch.java, find: "var opening = new PodPatch(pod).finalizer().annotation(Names.EPOCH, Long.toString(epoch))", replace: "var opening = new PodPatch(pod).finalizer().annotation(Names.EPOCH, \"1\")"}
+- {rule: what is held is seen, file: act/PodPatch.java, find: "holding.label(Names.GROUP_LABEL, group).label(Names.RESOURCE_LABEL, resource);", replace: ""}
+- {rule: a remediation that has not begun is taken back, file: act/Remediation.java, find: "own ? Answer.Kind.WAITING : Answer.Kind.RUNNING", replace: "Answer.Kind.RUNNING"}
+- {rule: a remediation of somebody else that was there before the attempt proves nothing, file: act/Remediation.java, find: "!first.objects().contains(o.getMetadata().getUid())", replace: "true"}
+- {rule: a remediation for an earlier fence proves nothing, file: act/Remediation.java, find: "return key(fence, attempt).equals(madeFor(object));", replace: "return !madeFor(object).isEmpty();"}
+- {rule: a taint from before a remediation says nothing of it, file: act/Remediation.java, find: "first.serving() && !serving", replace: "!serving"}
+- {rule: who has given a remediation up does not speak by a taint, file: act/Remediation.java, find: "declared && \"True\".equals(status(object, \"Processing\"))", replace: "declared"}
+- {rule: only Quorate's own remediation is taken back, file: act/Remediation.java, find: ".filter(o -> own(fence, attempt, o)) .forEach(api::delete);", replace: ".forEach(api::delete);"}
+- {rule: a leftover of an earlier attempt keeps no other method away, file: act/Remediation.java, find: "return new Answer(Answer.Kind.NONE, \"waiting for \"", replace: "return new Answer(Answer.Kind.RUNNING, \"waiting for \""}

@@ -1,0 +1,2 @@
+- {rule: the webhook adds the gate to a pod that has other gates, file: admission/GatePatch.java, find: "gates.stream().noneMatch(g -> g.name().equals(Names.GATE))", replace: "false"}
+- {rule: the webhook prevents eviction from a lost node, file: admission/GatePatch.java, find: "addTolerations(spec.tolerations(), patch);", replace: ""}

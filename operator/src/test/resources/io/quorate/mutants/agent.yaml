@@ -1,0 +1,58 @@
+- {rule: "agent: the volume is published only for an admitted pod", file: agent/csi/CsiNodeServer.java, find: "var epoch = awaitAdmission(podUid);", replace: "var epoch = OptionalLong.of(awaitAdmission(podUid).orElse(0));"}
+- {rule: "agent: volumes stay inside the kubelet's pod directory", file: agent/csi/CsiNodeServer.java, find: "Path.of(targetPath).normalize()", replace: "Path.of(targetPath)"}
+- {rule: "agent: the cgroups of the containers are frozen too", file: agent/freeze/Cgroup.java, find: "setContainersFrozen(true);", replace: ""}
+- {rule: "agent: a container without processes is thawed", file: agent/freeze/Cgroup.java, find: "frozen && cgroup.isPopulated()", replace: "frozen"}
+- {rule: "agent: a pod is killed on a kernel without cgroup.kill", file: agent/freeze/Cgroup.java, find: "Files.exists(directory.resolve(KILL_FILE))", replace: "true"}
+- {rule: "agent: a deeper cgroup does not replace the one of the kubelet", file: agent/freeze/CgroupSearch.java, find: "found.putIfAbsent(podUid, cgroup)", replace: "found.put(podUid, cgroup)"}
+- {rule: "agent: a permit is replaced by a rename", file: agent/freeze/PermitStore.java, find: "directory.resolve(podUid + ownTemporarySuffix)", replace: "file"}
+- {rule: "agent: a renewal does not recreate a removed permit", file: agent/freeze/PermitStore.java, find: "Files.exists(directory.resolve(podUid))", replace: "true"}
+- {rule: "agent: a pod with an unreadable permit is still enforced", file: agent/freeze/PermitStore.java, find: "permits.put(podUid, Optional.empty());", replace: ""}
+- {rule: "agent: a pod without a valid permit has its cgroup frozen", file: agent/freeze/PodFreezer.java, find: "cgroup.freeze();", replace: ""}
+- {rule: "agent: a permit expires", file: agent/freeze/PodFreezer.java, find: "p.isValid(bootId, uptime.get())", replace: "p.isValid(bootId, uptime.get().multipliedBy(0))"}
+- {rule: "agent: a permit from an earlier boot is invalid", file: agent/freeze/PodFreezer.java, find: "p.isValid(bootId, uptime.get())", replace: "p.isValid(p.bootId(), uptime.get())"}
+- {rule: "agent: no permit is valid while the uptime is unreadable", file: agent/freeze/PodFreezer.java, find: 'as expired: " + e); return false;', replace: 'as expired: " + e); return true;'}
+- {rule: "agent: no check is skipped while the uptime is unreadable", file: agent/freeze/PodFreezer.java, find: "catch (RuntimeException _) { return false;", replace: "catch (RuntimeException _) { return true;"}
+- {rule: "agent: no check is skipped once a cached permit has expired", file: agent/freeze/PodFreezer.java, find: "permit.isValid(bootId, now)", replace: "true"}
+- {rule: "agent: no check is skipped for a cached permit from an earlier boot", file: agent/freeze/PodFreezer.java, find: "permit.isValid(bootId, now)", replace: "permit.isValid(permit.bootId(), now)"}
+- {rule: "agent: cached permits are refreshed every second", file: agent/freeze/PodFreezer.java, find: "REFRESH_INTERVAL = Duration.ofSeconds(1)", replace: "REFRESH_INTERVAL = Duration.ofSeconds(2)"}
+- {rule: "agent: a cgroup that was thawed externally is frozen again", file: agent/freeze/PodFreezer.java, find: "cgroup.freeze();", replace: "if (!frozenPods.contains(podUid)) { cgroup.freeze(); }"}
+- {rule: "agent: a cgroup is thawed only with a valid permit", file: agent/freeze/PodFreezer.java, find: "&& hasValidPermit(podUid)", replace: ""}
+- {rule: "agent: the agent enforces permits without the guard", file: agent/freeze/PodFreezer.java, find: "enforce(podUid, cgroup);", replace: ""}
+- {rule: "agent: a pod with a revoked permit is killed", file: agent/freeze/PodFreezer.java, find: "cgroup.kill();", replace: ""}
+- {rule: "agent: a pod whose permit has only expired is not killed", file: agent/freeze/PodFreezer.java, find: "revoked && cgroup.isFrozen()", replace: "cgroup.isFrozen()"}
+- {rule: "agent: a file is replaced by a rename", file: agent/host/AtomicFile.java, find: "file.resolveSibling(file.getFileName() + TEMPORARY_SUFFIX)", replace: "file"}
+- {rule: "agent: a leftover temporary file is truncated", file: agent/host/AtomicFile.java, find: "StandardOpenOption.TRUNCATE_EXISTING,", replace: ""}
+- {rule: "agent: a file is fsynced before it is renamed", file: agent/host/AtomicFile.java, find: "channel.force(true);", replace: ""}
+- {rule: "agent: the directory is fsynced after a rename or deletion", file: agent/host/AtomicFile.java, find: "entries.force(true);", replace: ""}
+- {rule: "agent: a pod is admitted only with a valid permit", file: agent/pods/PodSupervisor.java, find: ".filter(p -> p.isValid(bootId, uptime.get()))", replace: ""}
+- {rule: "agent: a pod is admitted only once its cgroup exists", file: agent/pods/PodSupervisor.java, find: "&& !Cgroup.find(cgroupRoot, Set.of(podUid)).isEmpty()", replace: ""}
+- {rule: "agent: a pod's permit is stored before it is admitted", file: agent/pods/PodSupervisor.java, find: "permits.put(podUid, permit.get());", replace: ""}
+- {rule: "agent: shutting down expires the permits that nobody will renew", file: agent/pods/PodSupervisor.java, find: "permit.get().asExpired()", replace: "permit.get()"}
+- {rule: "agent: a frozen pod does not resume when its group is deleted", file: agent/pods/PodSupervisor.java, find: "deleted && permit.get().isValid(bootId, uptime.get())", replace: "deleted"}
+- {rule: "agent: a lease is not released while a pod of its group is left", file: agent/pods/PodSupervisor.java, find: "&& !groupsWithPods.contains(assignment.groupUid())", replace: ""}
+- {rule: "agent: other users cannot read the keys", file: agent/sync/AssignmentStore.java, find: "PrivateDirectory.create(directory)", replace: "Files.createDirectories(directory)"}
+- {rule: "agent: a group UID cannot name another file", file: agent/sync/AssignmentStore.java, find: "!UID.matcher(groupUid).matches()", replace: "false"}
+- {rule: "agent: a vote is persisted before the response is sent", file: agent/vote/GroupVoter.java, find: "persistAndApply(p -> p.withVoter(decision.next()));", replace: "participant.updateAndGet(p -> p.withVoter(decision.next()));"}
+- {rule: "agent: a change takes effect only after it is persisted", file: agent/vote/GroupVoter.java, find: "change.apply(participant()).persistentState()", replace: "participant.updateAndGet(change).persistentState()"}
+- {rule: "agent: a seal is persisted", file: agent/vote/GroupVoter.java, find: "persistAndApply(p -> p.seal(epoch, now));", replace: "participant.updateAndGet(p -> p.seal(epoch, now));"}
+- {rule: "agent: a lease release is persisted", file: agent/vote/GroupVoter.java, find: "lockAndPersist(p -> p.release(epoch));", replace: "participant.updateAndGet(p -> p.release(epoch));"}
+- {rule: "agent: a restarted voter restores its votes", file: agent/vote/GroupVoter.java, find: "store.get(groupUid)", replace: "io.quorate.core.voting.VoterState.NONE"}
+- {rule: "agent: the group key does not sign for a peer with a pair key", file: agent/vote/VoteKeys.java, find: "pair.exclusive() &&", replace: "false &&"}
+- {rule: "agent: no packet counts in the name of this node", file: agent/vote/VoteKeys.java, find: "&& !peer.equals(self)", replace: ""}
+- {rule: "agent: no packet counts from an unknown member", file: agent/vote/VoteKeys.java, find: "a.peers().containsKey(peer) &&", replace: ""}
+- {rule: "agent: a rollback notice cannot be extended", file: agent/vote/VoteKeys.java, find: "rolledBackUntil.putIfAbsent(", replace: "rolledBackUntil.put("}
+- {rule: "agent: a message with a wrong HMAC is dropped", file: agent/vote/VotePacketCodec.java, find: "MessageDigest.isEqual(signature, hmac(key, header, body))", replace: "true"}
+- {rule: "agent: the HMAC covers the sender and the echo", file: agent/vote/VotePacketCodec.java, find: "mac.update(header);", replace: ""}
+- {rule: "agent: the HMAC covers the message", file: agent/vote/VotePacketCodec.java, find: "mac.doFinal(body)", replace: "mac.doFinal()"}
+- {rule: "agent: a packet of another version is dropped", file: agent/vote/VotePacketCodec.java, find: "datagram.get() != VERSION", replace: "datagram.get() == 0"}
+- {rule: "agent: only one process uses the state directory", file: agent/vote/VoterStateStore.java, find: "directoryLock.lock();", replace: ""}
+- {rule: "agent: a closed store rejects writes", file: agent/vote/VoterStateStore.java, find: "!directoryLock.isOpen()", replace: "false"}
+- {rule: "agent: a corrupt vote file creates a new identity", file: agent/vote/VoterStateStore.java, find: "catch (RuntimeException e) {", replace: "catch (RuntimeException e) { if (!name.isEmpty()) { continue; }"}
+- {rule: "agent: the state of another node is not used", file: agent/vote/VoterStateStore.java, find: "!node.equals(member.node())", replace: "false"}
+- {rule: "agent: a state file is rewritten after a failed write", file: agent/vote/VoterStateStore.java, find: "|| dirtyGroups.contains(groupUid)", replace: ""}
+- {rule: "agent: a replayed rollback notice is ignored", file: agent/vote/VotingService.java, find: "if (fresh) {", replace: "if (true) {"}
+- {rule: "agent: a replayed request counts only as a pre-vote", file: agent/vote/VotingService.java, find: "fresh ? request : request.asPreVote()", replace: "request"}
+- {rule: "agent: an echo is fresh for two nonce intervals at most", file: agent/vote/VotingService.java, find: "echoAge == 0 || echoAge == 1", replace: "echoAge >= 0 && echoAge <= 2"}
+- {rule: "agent: the nonce changes over time", file: agent/vote/VotingService.java, find: "+ uptime.get().dividedBy(NONCE_INTERVAL)", replace: ""}
+- {rule: "agent: a voter without state refuses earlier epochs", file: agent/vote/VotingService.java, find: "voter(groupUid).join(assignment.epoch());", replace: ""}
+- {rule: "agent: an assignment with an older epoch is ignored", file: agent/vote/VotingService.java, find: "assignment.epoch() < knownEpoch", replace: "false"}

@@ -1,0 +1,37 @@
+- {rule: a node that has renewed its Lease since is not off by a person's word, file: core/fence/FencePlanner.java, find: "if (word.outlived() &&", replace: "if (false &&"}
+- {rule: a person's word counts for nothing while the boot is heard of, file: core/fence/FencePlanner.java, find: "if (c.node() != Presence.HEARD) {", replace: "if (true) {"}
+- {rule: what was refuted once is not believed again in that boot, file: core/fence/FencePlanner.java, find: "if (c.refuted().isPresent() && c.node() != Presence.ANEW) {", replace: "if (false) {"}
+- {rule: a success counts for nothing while the boot is heard of, file: core/fence/FencePlanner.java, find: "return c.node() == Presence.HEARD && late(c, attempt.lasting())", replace: "return false"}
+- {rule: a success under a name that another machine has by now proves nothing, file: core/fence/FencePlanner.java, find: "c.node() == Presence.REPLACED && c.answer().kind() == Answer.Kind.SUCCEEDED", replace: "false"}
+- {rule: a node is fenced by one at a time, file: core/fence/FencePlanner.java, find: "if (c.other().isPresent()) {", replace: "if (false) {"}
+- {rule: where many nodes are lost the brake holds, file: core/fence/FencePlanner.java, find: "if (c.brake().isPresent()) {", replace: "if (false) {"}
+- {rule: a node that is back is not fenced, file: core/fence/FencePlanner.java, find: "return c.node() == Presence.ANEW || c.node() == Presence.HEARD && !c.urgent();", replace: "return false;"}
+- {rule: the innocent machine is not fenced, file: core/fence/FencePlanner.java, find: "private static FencePlan next(FenceState c, List<Attempt> attempts) { if (c.node() == Presence.REPLACED) {", replace: "private static FencePlan next(FenceState c, List<Attempt> attempts) { if (false) {"}
+- {rule: an attempt without an answer ends, file: core/fence/FencePlanner.java, find: "case WAITING, RUNNING -> overdue ?", replace: "case WAITING, RUNNING -> false ?"}
+- {rule: an attempt that was never begun does not count, file: core/fence/FencePlanner.java, find: ": next(c, unbegun);", replace: ": next(c, ended(c, attempt, Result.TimedOut, \"\"));"}
+- {rule: what cannot be begun gives way to the next method, file: core/fence/FencePlanner.java, find: "if (attempt.refused() && overdue) {", replace: "if (false) {"}
+- {rule: a method is never given up unbegun, file: core/fence/FencePlanner.java, find: "if (attempts.stream().anyMatch(a -> a.result() == Result.Refused)) {", replace: "if (false) {"}
+- {rule: a refusal in other words is no news, file: core/fence/FencePlanner.java, find: "yield attempt.message().isEmpty()", replace: "yield true"}
+- {rule: an attempt is not begun when it would be over, file: core/fence/FencePlanner.java, find: "&& attempt.lasting().compareTo(c.timeout(attempt)) < 0", replace: ""}
+- {rule: an attempt is not begun once the node is back, file: core/fence/FencePlanner.java, find: "(c.node() == Presence.SILENT || c.node() == Presence.HEARD && c.urgent())", replace: "true"}
+- {rule: no attempt is made that nobody waits for, file: core/fence/FencePlanner.java, find: "if (!c.awaited()) {", replace: "if (false) {"}
+- {rule: nothing is fenced while its silence may be our own, file: core/fence/FencePlanner.java, find: "if (c.node() == Presence.UNPROVEN) {", replace: "if (false) {"}
+- {rule: a method is tried no oftener than it says, file: core/fence/FencePlanner.java, find: "if (tried.size() < method.attempts()) {", replace: "if (true) {"}
+- {rule: no attempt has the number of another, file: core/fence/FencePlanner.java, find: "var number = 1 + tried.stream().mapToInt(Attempt::number).max().orElse(0);", replace: "var number = 1 + tried.size();"}
+- {rule: what was written is not begun against the brake, file: core/fence/FencePlanner.java, find: "&& c.brake().isEmpty() &&", replace: "&&"}
+- {rule: the time of a refused attempt runs on while others come first, file: core/fence/FencePlanner.java, find: "attempt.refused() && calledFor(c, attempt) ?", replace: "false ?"}
+- {rule: nor another machine that has its name, file: core/fence/FencePlanner.java, find: "c.over() || !c.awaited()", replace: "!c.awaited()"}
+- {rule: what nobody has begun with does not hit a node that is back, file: core/fence/FencePlanner.java, find: "(back(c) || c.over() || !c.awaited())", replace: "(c.over() || !c.awaited())"}
+- {rule: what nobody has begun with does not hit a node on which nothing is in doubt any more, file: core/fence/FencePlanner.java, find: "(back(c) || c.over() || !c.awaited())", replace: "(back(c) || c.over())"}
+- {rule: one fence serves who has asked before it begins, file: core/fence/FencePlanner.java, find: "return mayBegin(c, attempt) && !gathers(c, attempt);", replace: "return mayBegin(c, attempt);"}
+- {rule: one machine is not switched off twice, file: core/fence/FencePlanner.java, find: "&& c.other().isEmpty();", replace: ";"}
+- {rule: fences that have begun count for the brake, file: core/fence/FenceRateLimit.java, find: "recent.size() + Math.max(", replace: "Math.max("}
+- {rule: the most important fences begin first, file: core/fence/FenceRateLimit.java, find: "recent.size() + Math.max(0, order.indexOf(node))", replace: "recent.size()"}
+- {rule: a fence that has begun is not held back, file: core/fence/FenceRateLimit.java, find: "recent.contains(node) ?", replace: "false ?"}
+- {rule: of fences that begin at the same moment no more go on, file: core/fence/FenceRateLimit.java, find: "? recent.indexOf(node)", replace: "? 0"}
+- {rule: who was refused comes last, file: core/fence/FenceRateLimit.java, find: "Comparator.comparing(Waiting::refused)", replace: "Comparator.comparing((Waiting w) -> false)"}
+- {rule: only the success of a method declares a node out of service, file: core/fence/FenceTaint.java, find: "|| verdict.filter(Verdict.MethodSucceeded::equals).isEmpty()", replace: ""}
+- {rule: only a silent node is declared out of service, file: core/fence/FenceTaint.java, find: "case UNPROVEN, HEARD -> WAIT;", replace: "case UNPROVEN, HEARD -> SET;"}
+- {rule: what somebody else has declared is left alone, file: core/fence/FenceTaint.java, find: "|| sight.foreign()", replace: ""}
+- {rule: the taint stays while anything of the last boot is left, file: core/fence/FenceTaint.java, find: "sight.left() ? WAIT : TAKE_OFF", replace: "TAKE_OFF"}
+- {rule: the taint stays until the next boot, file: core/fence/FenceTaint.java, find: "case SILENT, UNPROVEN, HEARD -> NOTHING;", replace: "case SILENT, UNPROVEN, HEARD -> TAKE_OFF;"}

@@ -1,0 +1,96 @@
+- {rule: room is counted for all resources together, file: core/owners/Capacity.java, find: "sum.merge(what, amount, Long::sum)", replace: "sum.merge(what, amount, Math::max)"}
+- {rule: without room nothing is started, file: core/owners/Capacity.java, find: "if (ask.getValue() > free - kept)", replace: "if (false)"}
+- {rule: room is kept for groups of a higher priority, file: core/owners/Capacity.java, find: "if (ask.getValue() > free - kept)", replace: "if (ask.getValue() > free)"}
+- {rule: a group that is there may want to be apart, file: core/owners/Constraints.java, find: "broken(state, node).or(() -> kept(state, node))", replace: "broken(state, node)"}
+- {rule: groups that must be apart are not put together, file: core/owners/Constraints.java, find: "!there && others(state, node).noneMatch(a -> a.group().equals(constraint.group()))", replace: "!there"}
+- {rule: a group starts after another, file: core/owners/Constraints.java, find: "of(state, Kind.START_AFTER).filter(c -> !other(state, c).ready())", replace: "of(state, Kind.START_AFTER).filter(c -> false)"}
+- {rule: a node is tried later with each failure there, file: core/owners/FailureBackoff.java, find: "FIRST.multipliedBy(1L << left.size() - 1)", replace: "FIRST"}
+- {rule: who has failed everywhere since he came up last asks for a person, file: core/owners/FailureBackoff.java, find: "nodes.add(decided.from());", replace: ""}
+- {rule: only a failure of the group is a setback, file: core/owners/FailureBackoff.java, find: "d.from().equals(node) && d.left().filter(ReleaseReason::failed).isPresent()", replace: "d.from().equals(node)"}
+- {rule: a node is avoided longer with each loss, file: core/owners/FlappingBackoff.java, find: "FIRST.multipliedBy(1L << losses.size() - OFTEN)", replace: "FIRST"}
+- {rule: "pool: the first list is complete", file: core/owners/OwnerCandidates.java, find: "first.size() == pool.get().count()", replace: "true"}
+- {rule: "pool: only an online node is a candidate", file: core/owners/OwnerCandidates.java, find: "state.standing(n) == NodeHealth.ONLINE", replace: "true"}
+- {rule: "pool: a replacement needs quorum under the old list", file: core/owners/OwnerSelection.java, find: "!s.quorum().yes() || ", replace: ""}
+- {rule: "pool: a replacement needs quorum under the new list", file: core/owners/OwnerSelection.java, find: " || !Quorum.of(s.state(), proposal.owners()).yes()", replace: ""}
+- {rule: "pool: the voters follow before the next replacement", file: core/owners/OwnerSelection.java, find: "outrunsVoters(s, proposal))", replace: "false)"}
+- {rule: "pool: nothing is replaced during a stop", file: core/owners/OwnerSelection.java, find: "i -> !i.ungated()", replace: "i -> false"}
+- {rule: "pool: nothing is replaced while paused", file: core/owners/OwnerSelection.java, find: "s.declared().run() == Declaration.Run.PAUSED", replace: "false"}
+- {rule: "pool: a minority replaces no silent owner", file: core/owners/OwnerSelection.java, find: "v -> v.cause() == Vacancy.Cause.DELETED", replace: "v -> true"}
+- {rule: "pool: deleted owners are replaced only if that restores the quorum", file: core/owners/OwnerSelection.java, find: "list -> Quorum.of(s.state(), list).yes()", replace: "list -> true"}
+- {rule: "pool: no new majority while an agent knows a later epoch", file: core/owners/OwnerSelection.java, find: "latest.getAsLong() > s.record().epoch()", replace: "false"}
+- {rule: "pool: no new majority before the agents have connected", file: core/owners/OwnerSelection.java, find: "s.state().surroundings().pool().latestEpoch()", replace: "java.util.OptionalLong.of(s.state().surroundings().pool().latestEpoch().orElse(0))"}
+- {rule: "pool: the list does not shrink without a candidate", file: core/owners/OwnerSelection.java, find: "list -> list.size() == size", replace: "list -> true"}
+- {rule: the witness votes only for an even number of owners, file: core/owners/Quorum.java, find: "&& owners.size() % 2 == 0 ? 1 : 0;", replace: "? 1 : 0;"}
+- {rule: the witness votes under Majority only, file: core/owners/Quorum.java, find: "&& policy.rule() == QuorumPolicy.Rule.MAJORITY &&", replace: "&&"}
+- {rule: the minimum is what the group says, file: core/owners/Quorum.java, find: "case MINIMUM_ONLINE -> policy.minimumOnline();", replace: "case MINIMUM_ONLINE -> of / 2 + 1;"}
+- {rule: an expression not evaluated does not suffice, file: core/owners/Quorum.java, find: "var unknown = new Readiness(false,", replace: "var unknown = new Readiness(true,"}
+- {rule: an expression not evaluated stops nothing, file: core/owners/Quorum.java, find: "!table.containsKey(possible) || !table.containsKey(online)", replace: "false"}
+- {rule: an expression is evaluated for the owners in force too, file: core/owners/Quorum.java, find: ": List.of(state.declared().nodes(), committed)) {", replace: ": List.of(state.declared().nodes())) {"}
+- {rule: quorum is more than half, file: core/owners/Quorum.java, find: "case MAJORITY -> of / 2 + 1;", replace: "case MAJORITY -> of / 2;"}
+- {rule: who is lost does not vote, file: core/owners/Quorum.java, find: "!n.equals(lost) && state.standing(n).votes()", replace: "state.standing(n).votes()"}
+- {rule: who may be lost already is no margin, file: core/owners/Quorum.java, find: "!n.equals(lost) && state.standing(n).votes()", replace: "!n.equals(lost)"}
+- {rule: a request for an avoided node is tried once, file: core/owners/Relocations.java, find: "d.to().equals(node) && d.time().isAfter(r.since())", replace: "false"}
+- {rule: a relocation ends, file: core/owners/Relocations.java, find: "return request.until().isAfter(state.now()) && request", replace: "return request"}
+- {rule: a relocation to who is no owner does not rule, file: core/owners/Relocations.java, find: ".filter(state.declared().hosts()::contains)", replace: ""}
+- {rule: no node is left for a target that cannot take over, file: core/owners/Relocations.java, find: "r.to().filter(s::ready).isPresent()", replace: "r.to().isPresent()"}
+- {rule: a move by hand is tried once, file: core/owners/Relocations.java, find: "&& !failed(s, r)", replace: ""}
+- {rule: the old list of owners rules until the new one is recorded, file: core/owners/Situation.java, find: "committed.isEmpty() ? state.declared().nodes() : committed", replace: "state.declared().nodes()"}
+- {rule: without quorum the claim is released, file: core/owners/Situation.java, find: "quorum.no() && declared().quorum().onLoss() == QuorumPolicy.OnLoss.SUSPEND", replace: "false"}
+- {rule: of a contradiction nothing runs on where nothing may run, file: core/owners/Situation.java, find: " && halt().isEmpty()", replace: ""}
+- {rule: what is paused is left alone without quorum as well, file: core/owners/Situation.java, find: "case PAUSED -> Optional.empty();", replace: "case PAUSED -> Optional.of(ReleaseReason.QuorumLost);"}
+- {rule: a frozen group is left alone, file: core/owners/Situation.java, find: "declared().quorum().onLoss() == QuorumPolicy.OnLoss.SUSPEND ?", replace: "true ?"}
+- {rule: a taint under which the node renews is not believed, file: core/owners/Situation.java, find: "node.outOfService() == OutOfService.UNCONTRADICTED", replace: "node.outOfService() != OutOfService.ABSENT"}
+- {rule: a kubelet that renews seldom is not taken for dead between two renewals, file: core/owners/Situation.java, find: "|| n.heartbeat().slow() && n.heartbeat().heardWithin(state.downAfter())", replace: ""}
+- {rule: a kubelet that renews seldom is taken for dead in the end, file: core/owners/Situation.java, find: "n.heartbeat().renewedWithin(since)", replace: "n.heartbeat().heardWithin(since)"}
+- {rule: a replacement under the same Node object is no deletion, file: core/owners/Situation.java, find: "&& !uid.equals(state.node(instance.node()).machine().nodeUid())", replace: ""}
+- {rule: the floor looks at the status, file: core/owners/Situation.java, find: "Math.max(state.shownEpoch(), ", replace: "Math.max(0, "}
+- {rule: the floor looks at what the nodes have voted for, file: core/owners/Situation.java, find: "state.surroundings().testimony().newerEpoch()", replace: "0L"}
+- {rule: the floor looks at the pods, file: core/owners/Situation.java, find: "floor = Math.max(floor, pod.epoch().orElse(0));", replace: ""}
+- {rule: the floor looks at the allocations, file: core/owners/Situation.java, find: "floor = Math.max(floor, allotted.map(a -> a.epoch() - ahead).orElse(0L));", replace: ""}
+- {rule: one claim is not for two instances of a resource, file: core/owners/Situation.java, find: "&& wanted(i)).size() > 1", replace: ").isEmpty()"}
+- {rule: what was let through is not told of as found, file: core/owners/Situation.java, find: "i -> !i.ungated() || i.settled() || pod.epoch().isEmpty()", replace: "i -> true"}
+- {rule: nothing is decided on a record that contradicts itself, file: core/owners/Situation.java, find: "withOwners(given.sensible())", replace: "withOwners(given)"}
+- {rule: only a silent node can be declared off, file: core/owners/Situation.java, find: "node.exists() && node.silent(state.grace()) && node.outOfService()", replace: "node.exists() && node.outOfService()"}
+- {rule: a person's word is for one boot, file: core/owners/Situation.java, find: "(!node.exists() || f.machine().bootId().equals(node.machine().bootId()))", replace: "true"}
+- {rule: a person's word helps only those that it names, file: core/owners/Situation.java, find: "&& there.stream().allMatch(i -> Lists.any(words, f -> f.covers().contains(i.podUid())))", replace: ""}
+- {rule: what is stopped is made again before it could start elsewhere, file: core/owners/Situation.java, find: "pods.add(pod.madeAgain());", replace: ""}
+- {rule: a pod that is set aside is not let through, file: core/owners/Situation.java, find: "if (pod.wanted()) {", replace: "if (!pod.deleted() && !pod.stale()) {"}
+- {rule: what was held and set aside is taken back once the record is lost, file: core/owners/Situation.java, find: "p -> p.gate() && p.held() && !p.deleted()", replace: "p -> p.gate() && p.held() && p.wanted()"}
+- {rule: a kubelet that was never heard has its time, file: core/owners/Situation.java, find: "n.standing(state.grace()).unseen() && !n.heartbeat().missedFirstRenewal() ||", replace: ""}
+- {rule: only what its node halts has stopped without votes, file: core/owners/Situation.java, find: "return record.guards(instance)", replace: "return record.mandate().isPresent()"}
+- {rule: only the licence that the record tells of proves anything, file: core/owners/Situation.java, find: "record.mandate().flatMap(VotingRecord::config).equals(licence) &&", replace: ""}
+- {rule: late writes to a volume that others write have to be accepted, file: core/owners/Situation.java, find: "&& !state.surroundings().shared().containsKey(instance.podUid())", replace: ""}
+- {rule: who asks for a fence gets no proof by votes, file: core/owners/Situation.java, find: "!declared().fencing().named()", replace: "declared().accepts(Evidence.Kind.NodeFenced)"}
+- {rule: what may go on is not deleted for a kubelet that fell silent with its votes, file: core/owners/Situation.java, find: "state.downAfter().plus(AGENT_FOLLOWS)", replace: "Duration.ZERO"}
+- {rule: the agent of a node that is back has its time, file: core/owners/Situation.java, find: "r.since().plus(AGENT_FOLLOWS)", replace: "r.since()"}
+- {rule: a group is suspended once its lease is lost, file: core/owners/Situation.java, find: "state.surroundings().testimony().lease().held() &&", replace: ""}
+- {rule: all owners are waited for until the settling time is over, file: core/owners/Startup.java, find: "return over.isAfter(s.state().now())", replace: "return false"}
+- {rule: the settling time begins with the quorum, file: core/owners/Startup.java, find: "enough(s).filter(s.record().since()::isBefore).orElse(s.record().since())", replace: "s.record().since()"}
+- {rule: an earlier owner that may be there is waited for, file: core/owners/Startup.java, find: "s.state().standing(n) == NodeHealth.UNPROVEN", replace: "false"}
+- {rule: a failover waits for no earlier owner, file: core/owners/Startup.java, find: "!why.moved() ||", replace: ""}
+- {rule: a planned move waits for an earlier owner, file: core/owners/Startup.java, find: "!why.moved() ||", replace: "true ||"}
+- {rule: a remediation waits for no earlier owner, file: core/owners/Startup.java, find: "|| why == ReleaseReason.Remediation", replace: ""}
+- {rule: the target of a Relocation waits for no earlier owner, file: core/owners/Startup.java, find: "|| requested", replace: ""}
+- {rule: a move does not wait for the node that it leaves, file: core/owners/Startup.java, find: "!n.equals(from)", replace: "true"}
+- {rule: a group that starts at home starts nowhere else, file: core/owners/Startup.java, find: "!node.name().equals(declared.home())", replace: "false"}
+- {rule: a node that flaps comes last, file: core/owners/Succession.java, find: ".thenComparingInt(n -> FlappingBackoff.of(state, n, \"\").isPresent() ? 1 : 0)", replace: ""}
+- {rule: nothing is started on a node that has just fallen silent, file: core/owners/Succession.java, find: "return node.silent(state.downAfter()) ?", replace: "return false ?"}
+- {rule: nothing is opened on a cordoned node, file: core/owners/Succession.java, find: "return node.cordoned() ?", replace: "return false ?"}
+- {rule: a cordoned owner is not made active, file: core/owners/Succession.java, find: "return node.cordoned() ?", replace: "return false ?"}
+- {rule: nothing is started on a node that somebody else is about to switch off, file: core/owners/Succession.java, find: ".or(() -> remediated(node)).or(() -> cordoned(node))", replace: ".or(() -> cordoned(node))"}
+- {rule: an owner out of service is not made active, file: core/owners/Succession.java, find: "switch (node.outOfService())", replace: "switch (node.outOfService() == io.quorate.core.state.OutOfService.OWN ? io.quorate.core.state.OutOfService.OWN : io.quorate.core.state.OutOfService.ABSENT)"}
+- {rule: an owner that Quorate declared out of service is not made active, file: core/owners/Succession.java, find: "switch (node.outOfService())", replace: "switch (node.outOfService() == io.quorate.core.state.OutOfService.OWN ? io.quorate.core.state.OutOfService.ABSENT : node.outOfService())"}
+- {rule: an owner whose present boot is being fenced is not made active, file: core/owners/Succession.java, find: "return node.fencedNow().map(ObservedFence::name).or(() -> asked.map(NodeRecord::fencedBoot))", replace: "return Optional.<String>empty()"}
+- {rule: an avoided owner is not made active, file: core/owners/Succession.java, find: "a.until().isAfter(state.now())", replace: "false"}
+- {rule: failover Never stays, file: core/owners/Succession.java, find: "state.declared().failover().kind() == FailoverPolicy.Kind.NEVER", replace: "false"}
+- {rule: what a fence may yet strike comes last, file: core/owners/Succession.java, find: ".thenComparingInt(n -> state.node(n).struck().isPresent() ? 1 : 0)", replace: ""}
+- {rule: a taint usually passes, file: core/owners/Succession.java, find: "Refusal.passing(\"Start on \" + node.name(), NOT_SCHEDULABLE, unschedulable(node, t))", replace: "Refusal.on(node.name(), \"NotSchedulable\", unschedulable(node, t))"}
+- {rule: a node that is avoided for long is not waited for, file: core/owners/Succession.java, find: "a.until().isAfter(state.now().plus(SHORT))", replace: "false"}
+- {rule: a taint does not hide what stays when it is gone, file: core/owners/Succession.java, find: "Lists.find(bars, Refusal::lasting).or(() -> Optional.of(bars.getFirst()));", replace: "Optional.of(bars.getFirst());"}
+- {rule: a node that only votes never runs the group, file: core/owners/Succession.java, find: "if (state.declared().votesOnly(node.name())) {", replace: "if (false) {"}
+- {rule: groups that wait for each other are told so, file: core/owners/Unsatisfiable.java, find: "circle(state, List.of(state.declared().key()))", replace: "Optional.<List<String>>empty()"}
+- {rule: groups that must be together and refuse each other are told so, file: core/owners/Unsatisfiable.java, find: ".filter(one::contains)", replace: ".filter(g -> false)"}
+- {rule: groups that must be together and have no owner in common are told so, file: core/owners/Unsatisfiable.java, find: "return common(state, one).isEmpty()", replace: "return false"}
+- {rule: "pool: the claimed node is never replaced", file: core/owners/Vacancy.java, find: ".filter(owner -> !isInUse(s, owner.node()))", replace: ""}
+- {rule: "pool: the node of an instance in doubt is never replaced", file: core/owners/Vacancy.java, find: "instance -> instance.node().equals(node)", replace: "instance -> false"}
+- {rule: "pool: a silent owner keeps its place for replaceAfter", file: core/owners/Vacancy.java, find: "r.since().plus(pool.replaceAfter())", replace: "r.since()"}

@@ -1,0 +1,47 @@
+- {rule: another machine is not fenced for the last one of its name, file: core/proof/Fencing.java, find: "&& !s.replaced(instance) && !s.sealable(instance)", replace: "&& !s.sealable(instance)"}
+- {rule: nobody knows whether a silent node has stopped something, file: core/proof/Fencing.java, find: "n.heartbeat().heardWithin(s.state().downAfter())", replace: "true"}
+- {rule: a fence covers only what is deleted, file: core/proof/Fencing.java, find: "return deleted && !s.replaced", replace: "return !s.replaced"}
+- {rule: the node record notes a fence before it is asked for, file: core/proof/Fencing.java, find: "return noted.isPresent() ?", replace: "return false ?"}
+- {rule: a node that answers is fenced only when a stop is overdue, file: core/proof/Fencing.java, find: "|| overdue(s, instance) &&", replace: "|| deleted &&"}
+- {rule: a word that the group does not accept keeps no fence away, file: core/proof/Fencing.java, find: "believed(s, node).filter(f -> machine", replace: "node.fences().stream().filter(f -> machine"}
+- {rule: no node is switched off because nobody knows who wrote what it says, file: core/proof/Fencing.java, find: "&& s.pod(instance).filter(ObservedPod::endedByUnknown).isEmpty()", replace: ""}
+- {rule: a machine whose node is only just gone is not fenced, file: core/proof/Fencing.java, find: "return settledDown(s, node) &&", replace: "return"}
+- {rule: a stop that hangs after a silence needs a fence of its own, file: core/proof/Fencing.java, find: "f.urgent() || s.silent(node.name())", replace: "true"}
+- {rule: a boot that is over is fenced without a note, file: core/proof/Fencing.java, find: "r.bootId().equals(boot) && !r.fencedBoot().equals(boot)", replace: "!r.fencedBoot().equals(boot)"}
+- {rule: a node that others have lost and its Lease has not is not fenced, file: core/proof/Fencing.java, find: "s.silent(instance.node()) &&", replace: "s.lost(instance.node()) &&"}
+- {rule: an epoch is sealed only after its pod is deleted, file: core/proof/Sealing.java, find: "&& s.pod(instance).map(ObservedPod::deleted).orElse(true)", replace: ""}
+- {rule: a resource starts after those it needs, file: core/proof/Sequence.java, find: ".filter(r -> !ready(s, r))", replace: ".filter(r -> false)"}
+- {rule: what needs a resource stops before it, file: core/proof/Sequence.java, find: "noneMatch(i -> dependents.contains(i.resource()) && stops(s, i))", replace: "noneMatch(i -> false)"}
+- {rule: order waits for no lost node, file: core/proof/Sequence.java, find: "&& !s.lost(instance.node())", replace: ""}
+- {rule: order waits for no pod whose object is gone, file: core/proof/Sequence.java, find: "&& s.pod(instance).isPresent()", replace: ""}
+- {rule: order waits for nothing that goes on, file: core/proof/Sequence.java, find: "!s.record().rightful(instance) &&", replace: ""}
+- {rule: order waits for no stop that hangs, file: core/proof/Sequence.java, find: "&& !Fencing.overdue(s, instance)", replace: ""}
+- {rule: order waits for nothing that is not ours to stop, file: core/proof/Sequence.java, find: "&& !instance.ungated()", replace: ""}
+- {rule: order waits for no machine that was replaced, file: core/proof/Sequence.java, find: "&& !s.replaced(instance)", replace: ""}
+- {rule: a pod never admitted is recorded before it is let go, file: core/proof/Settlement.java, find: "&& neverBound(pod)) {", replace: "&& false) {"}
+- {rule: a boot is no failure of the application, file: core/proof/Settlement.java, find: ".map(p -> p.containers().size()).orElse(0)", replace: ".map(p -> 0).orElse(0)"}
+- {rule: a boot that is heard of was not ended, file: core/proof/Settlement.java, find: "return s.pod(instance).isPresent() && overtaken(s, instance) ?", replace: "return false ?"}
+- {rule: after a reboot the end of the new boot counts, file: core/proof/Settlement.java, find: ".filter(m -> !m.equals(instance.machine()))", replace: ".filter(m -> false)"}
+- {rule: only the machine it ran on can prove a stop, file: core/proof/Settlement.java, find: "pod.filter(StopProof::shows).isPresent() && node.filter(n -> same(n, instance)).isPresent()", replace: "pod.filter(StopProof::shows).isPresent()"}
+- {rule: never bound means deleted too, file: core/proof/Settlement.java, find: "return pod.deleted() && pod.node().isEmpty();", replace: "return pod.node().isEmpty();"}
+- {rule: what is bound has not been never bound, file: core/proof/Settlement.java, find: "return pod.deleted() && pod.node().isEmpty();", replace: "return pod.deleted();"}
+- {rule: what is not deleted is not settled by anything about its node, file: core/proof/Settlement.java, find: "if (!pod.map(ObservedPod::deleted).orElse(true))", replace: "if (false)"}
+- {rule: the deletion is noted before a fence counts, file: core/proof/Settlement.java, find: "if (!noted) {", replace: "if (!noted && !s.declaredOff(node)) {"}
+- {rule: a note of another boot does not count, file: core/proof/Settlement.java, find: "&& instance.bootAtDelete().filter(boot::equals).isPresent();", replace: ";"}
+- {rule: a fence covers only the pods it names, file: core/proof/Settlement.java, find: ".filter(f -> f.covers().contains(instance.podUid()))", replace: ""}
+- {rule: a fence is of one machine, file: core/proof/Settlement.java, find: ".filter(f -> f.machine().sameMachine(instance.machine()))", replace: ""}
+- {rule: a fence is of one boot, file: core/proof/Settlement.java, find: ".filter(f -> instance.bootAtDelete().filter(f.machine().bootId()::equals).isPresent())", replace: ""}
+- {rule: only a fence that succeeded is evidence, file: core/proof/Settlement.java, find: "f.state() == ObservedFence.State.SUCCEEDED", replace: "true"}
+- {rule: a fenced boot that is heard of runs, file: core/proof/Settlement.java, find: ".filter(f -> !heard(s, node, f.machine().bootId()))", replace: ""}
+- {rule: a fenced boot that is heard of runs though it is not Ready, file: core/proof/Settlement.java, find: "node.heartbeat().heardWithin(s.state().downAfter())", replace: "s.online(node.name())"}
+- {rule: an instance is where its pod is bound, file: core/proof/Settlement.java, find: "settle(s, located(s, i))", replace: "settle(s, i)"}
+- {rule: a pod is stopped on the replacement machine before the old one counts, file: core/proof/Settlement.java, find: "pod.filter(StopProof::shows).flatMap(ObservedPod::deletedAt)", replace: "pod.flatMap(ObservedPod::deletedAt)"}
+- {rule: a replaced machine has time to stop its pod, file: core/proof/Settlement.java, find: "s.replacementIsEvidence(instance) && !hasTimeToStop(s, instance)", replace: "s.replacementIsEvidence(instance)"}
+- {rule: a node that exists has not been deleted, file: core/proof/Settlement.java, find: "return !node.exists() && !hasTimeToStop(s, instance)", replace: "return !hasTimeToStop(s, instance)"}
+- {rule: a kubelet whose Node was deleted has time to tell of the stop, file: core/proof/Settlement.java, find: "return !node.exists() && !hasTimeToStop(s, instance)", replace: "return !node.exists()"}
+- {rule: a boot that is heard of refutes the deletion of its Node, file: core/proof/Settlement.java, find: ", Evidence.Kind.NodeDeleted);", replace: ");"}
+- {rule: evidence stands against no pod that was never deleted, file: core/proof/Settlement.java, find: "revived(s).withInstances(i -> i.settled()", replace: "s.record().withInstances(i -> i.settled()"}
+- {rule: a running pod is not proven stopped by votes before it is deleted, file: core/proof/Settlement.java, find: "if (!pod.map(ObservedPod::deleted).orElse(true)) {", replace: "if (false) {"}
+- {rule: a kubelet that answers has its time to stop what nobody may have halted, file: core/proof/Settlement.java, find: "&& s.outlives(instance.node())", replace: "&& false"}
+- {rule: a silent kubelet has its time to stop a pod that it started, file: core/proof/Settlement.java, find: "(started ||", replace: "("}
+- {rule: a kubelet that answers has its time even if it reports no container, file: core/proof/Settlement.java, find: "|| !s.silent(instance.node()))", replace: ")"}

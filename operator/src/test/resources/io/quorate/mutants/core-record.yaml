@@ -1,0 +1,13 @@
+- {rule: old failures are forgotten, file: core/record/Failures.java, find: ".filter(t -> !t.plus(window).isBefore(now))", replace: ""}
+- {rule: what a released claim let through has no right to run, file: core/record/GroupRecord.java, find: "return held().filter(c -> c.epoch()", replace: "return claim.filter(c -> c.epoch()"}
+- {rule: an instance is rightful only on the claimed node, file: core/record/GroupRecord.java, find: "&& c.node().equals(instance.node())", replace: ""}
+- {rule: an epoch given up is used up, file: core/record/GroupRecord.java, find: "return new GroupRecord(epoch + 1, owners", replace: "return new GroupRecord(epoch, owners"}
+- {rule: a claim that is not of the record's epoch does not rule, file: core/record/GroupRecord.java, find: "c.state() == Claim.State.HELD && c.epoch() == epoch", replace: "c.state() == Claim.State.HELD"}
+- {rule: a released claim does not rule, file: core/record/GroupRecord.java, find: "c.state() == Claim.State.HELD && c.epoch() == epoch", replace: "c.epoch() == epoch"}
+- {rule: an instance is rightful only under its own epoch, file: core/record/GroupRecord.java, find: "c.epoch() == instance.epoch() && c.node().equals(instance.node())", replace: "c.node().equals(instance.node())"}
+- {rule: a machine that is given a provider's id is the same, file: core/record/Machine.java, find: "added || providerId", replace: "providerId"}
+- {rule: machines are told apart by their system uuid, file: core/record/Machine.java, find: "&& systemUuid.equals(other.systemUuid)", replace: ""}
+- {rule: after a suspension the group starts as at first, file: core/record/ReleaseReason.java, find: "QuorumLost(Kind.AT_REST)", replace: "QuorumLost(Kind.LOST)"}
+- {rule: after a stop by hand the group starts as at first, file: core/record/ReleaseReason.java, find: "Stopped(Kind.AT_REST)", replace: "Stopped(Kind.LOST)"}
+- {rule: a voting record of another epoch guards nothing, file: core/record/VotingRecord.java, find: "epoch == instance.epoch() &&", replace: ""}
+- {rule: handover needs a seal of every config, file: core/record/VotingRecord.java, find: "configs().stream().allMatch(", replace: "configs().stream().anyMatch("}

@@ -1,0 +1,46 @@
+- {rule: suspended is said only when every instance is proven stopped, file: core/report/Conditions.java, find: "if (s.record().unsettled().isEmpty() && s.ungated().isEmpty()", replace: "if (s.ungated().isEmpty()"}
+- {rule: suspended is not said beside what never passed the gate, file: core/report/Conditions.java, find: "&& s.ungated().isEmpty() && s.unknowns().isEmpty()", replace: "&& s.unknowns().isEmpty()"}
+- {rule: suspended is not said beside what the record does not know, file: core/report/Conditions.java, find: "&& s.ungated().isEmpty() && s.unknowns().isEmpty()", replace: "&& s.ungated().isEmpty()"}
+- {rule: suspended is not said while votes are undecided, file: core/report/Conditions.java, find: "if (!s.quorum().no()) {", replace: "if (s.quorum().yes()) {"}
+- {rule: suspended is not said of a record that cannot be read, file: core/report/Conditions.java, find: "private Condition suspended() { if (s.state().recorded() instanceof Recorded.Unreadable(String why)) {", replace: "private Condition suspended() { var why = \"\"; if (false) {"}
+- {rule: exclusive is not said of a record that cannot be read, file: core/report/Conditions.java, find: "private Condition exclusive() { if (s.state().recorded() instanceof Recorded.Unreadable(String why)) {", replace: "private Condition exclusive() { var why = \"\"; if (false) {"}
+- {rule: exclusive is said only when nothing is in doubt, file: core/report/Conditions.java, find: "return doubts.isEmpty() ? new Condition(", replace: "return true ? new Condition("}
+- {rule: exclusive is not said beside what never passed the gate, file: core/report/Conditions.java, find: "if (!found.isEmpty() || !s.ungated().isEmpty()) {", replace: "if (false) {"}
+- {rule: exclusive is not said beside what the record does not know, file: core/report/Conditions.java, find: "if (!s.unknowns().isEmpty() && !s.declared().deleting()) {", replace: "if (false) {"}
+- {rule: ready means that nothing else may run, file: core/report/Conditions.java, find: "if (exclusive.answer() != Answer.TRUE) {", replace: "if (false) {"}
+- {rule: ready means quorate, file: core/report/Conditions.java, find: "if (quorate.answer() == Answer.FALSE) {", replace: "if (false) {"}
+- {rule: nothing is said to be active on a node that is lost, file: core/report/Conditions.java, find: "if (s.lost(held.get().node()) ||", replace: "if ("}
+- {rule: a group that is being deleted is not said to be suspended, file: core/report/Conditions.java, find: "return no(\"Suspended\", \"Deleting\", DELETING);", replace: ""}
+- {rule: who waits for a person is not ready to fail over, file: core/report/ReadyToFailOver.java, find: "node.fencer() == ObservedNode.Fencer.METHOD", replace: "node.fenceable()"}
+- {rule: ready to fail over means a vote to spare, file: core/report/ReadyToFailOver.java, find: "!Quorum.without(s.state(), s.list(), n).yes()", replace: "false"}
+- {rule: ready to fail over means that somebody can follow, file: core/report/ReadyToFailOver.java, find: "StartBlockers.afterwards(then)", replace: "Optional.<Refusal>empty()"}
+- {rule: ready to fail over means that the stop can be proven, file: core/report/ReadyToFailOver.java, find: "return proof(s, node).map(", replace: "return Optional.of(\"\").map("}
+- {rule: a node that was down is not reported healthy after a restart, file: core/report/Report.java, find: "|| s.stillDown(instance.node())", replace: ""}
+- {rule: a group waits for the fence of the boot that is there, file: core/report/Report.java, find: ".filter(n -> n.machine().bootId().equals(f.machine().bootId()))", replace: ""}
+- {rule: who is to leave in time looks for a place, file: core/report/RequeueAfter.java, find: "|| ClaimReview.urgent(s)", replace: ""}
+- {rule: room to go back to is looked for, file: core/report/RequeueAfter.java, find: "(Failback.wantsRoom(s)", replace: "(false"}
+- {rule: a node that is not Ready is looked at when its grace is over, file: core/report/RequeueAfter.java, find: "in(grace.minus(node.notReadyFor()));", replace: "{ }"}
+- {rule: a node not heard of yet is looked at when its grace is over, file: core/report/RequeueAfter.java, find: "case UNPROVEN -> in(grace.minus(node.heartbeat().silence()));", replace: "case UNPROVEN -> { }"}
+- {rule: nodes silent together are looked at when that is believed, file: core/report/RequeueAfter.java, find: "in(rest);", replace: ""}
+- {rule: a silent node is looked at when a longer grace is over, file: core/report/RequeueAfter.java, find: "if (node.silent(s.state().downAfter()))", replace: "if (false)"}
+- {rule: who avoids a node looks again when that is over, file: core/report/RequeueAfter.java, find: "s.record().avoided().forEach(a -> again.at(a.until()));", replace: ""}
+- {rule: what is refused for a time is asked again after it, file: core/report/RequeueAfter.java, find: "refusals.forEach(r -> r.until().ifPresent(again::at));", replace: ""}
+- {rule: who waits for a start looks again at its deadline, file: core/report/RequeueAfter.java, find: "StartTimeout.deadline(s, instance).ifPresent(this::at);", replace: ""}
+- {rule: room for a move that is due is looked for, file: core/report/RequeueAfter.java, find: "again.wantsRoom(report, refusals)", replace: "Failback.wantsRoom(s)"}
+- {rule: who waits for a stop looks again at its deadline, file: core/report/RequeueAfter.java, find: "Fencing.deadline(s, instance).ifPresent(this::at);", replace: ""}
+- {rule: who stays for a relocation looks again at its end, file: core/report/RequeueAfter.java, find: "Relocations.ruling(s.state()).ifPresent(r -> again.at(r.until()));", replace: ""}
+- {rule: a fence is not given up while a group says that it waits, file: core/report/RequeueAfter.java, find: "return !report.fences().isEmpty() ||", replace: "return"}
+- {rule: who waits looks though nothing wakes it, file: core/report/RequeueAfter.java, find: "&& (report.condition(\"Ready\").answer() != Report.Answer.TRUE || report.condition(\"Active\").answer() != Report.Answer.TRUE)", replace: "&& false"}
+- {rule: an expression that cannot be evaluated is told, file: core/report/StalledCondition.java, find: "return expression(s).or(() -> pending(s))", replace: "return pending(s)"}
+- {rule: who waits for a resource that was taken out is told so, file: core/report/StalledCondition.java, find: ".or(() -> unnamed(s))", replace: ""}
+- {rule: a group that is not to run asks nobody to mend it, file: core/report/StalledCondition.java, find: "if (s.declared().run() != Declaration.Run.ALWAYS || s.declared().deleting()) { return Optional.empty(); } var there", replace: "var there"}
+- {rule: a person is asked once no owner takes the pod, file: core/report/StalledCondition.java, find: "|| tried && t.stays(s).isPresent()", replace: ""}
+- {rule: nobody is asked for room that is missing, file: core/report/StalledCondition.java, find: "|| tried && t.stays(s).isPresent()", replace: "|| true"}
+- {rule: a list that is not taken over is put right before the group can move, file: core/report/StalledCondition.java, find: "Failover.due(s, n).isEmpty()", replace: "!s.lost(n.name())"}
+- {rule: of what is deleted already nothing is left to choose, file: core/report/StalledCondition.java, find: "if (s.contradictory() && several(s)) {", replace: "if (s.contradictory()) {"}
+- {rule: nobody is said to be helped by a fence that is not asked for, file: core/report/StalledCondition.java, find: "&& !asked && Fencing.needed(s, instance);", replace: "&& !failed;"}
+- {rule: a group for which a person is asked says so, file: core/report/StalledCondition.java, find: "&& s.provable(node) && !failed && !asked", replace: "&& s.provable(node) && !failed"}
+- {rule: where no machine is known a person is asked, file: core/report/StalledCondition.java, find: "s.replaced(i) || unknown(s, i) ||", replace: "s.replaced(i) ||"}
+- {rule: who waits for a lost node and could start nowhere asks for a person, file: core/report/StalledCondition.java, find: ".or(() -> lost(s))", replace: ""}
+- {rule: nobody is asked for a place that others will make, file: core/report/StalledCondition.java, find: "|| !endsByItself(s)", replace: ""}
+- {rule: who may run nowhere until somebody changes something asks for a person, file: core/report/StalledCondition.java, find: ".or(() -> unplaced(s))", replace: ""}

@@ -1,0 +1,147 @@
+- {rule: nothing is adopted on a node that is not online, file: core/rules/Adoption.java, find: "&& s.online(nodes.getFirst())", replace: ""}
+- {rule: nothing is adopted on a node that is no owner, file: core/rules/Adoption.java, find: "&& s.mayRun(nodes.getFirst())", replace: ""}
+- {rule: what is being deleted is not adopted, file: core/rules/Adoption.java, find: ".filter(p -> !p.deleted() && !p.terminal())", replace: ""}
+- {rule: only what is alone is adopted, file: core/rules/Adoption.java, find: "nodes.size() == 1 && single && sound", replace: "sound"}
+- {rule: what has no right to run does not fail, file: core/rules/ApplicationFailures.java, find: "if (record.rightful(instance) && seen > instance.restarts())", replace: "if (seen > instance.restarts())"}
+- {rule: what was told to stop has not failed, file: core/rules/ApplicationFailures.java, find: "ObservedPod.Phase.FAILED && !p.deleted() ? 1 : 0", replace: "ObservedPod.Phase.FAILED ? 1 : 0"}
+- {rule: what has done its work has not failed, file: core/rules/ApplicationFailures.java, find: "p.phase() == ObservedPod.Phase.FAILED", replace: "p.terminal()"}
+- {rule: failures of another node are not held against this one, file: core/rules/ApplicationFailures.java, find: ".filter(f -> f.node().equals(node))", replace: ""}
+- {rule: what is well again is not stopped for old failures, file: core/rules/ApplicationFailures.java, find: "|| !well(s, record, f.resource())", replace: "|| true"}
+- {rule: nothing is left while a change of owners is pending, file: core/rules/ClaimReview.java, find: "if (OwnerChange.refusal(s).isPresent())", replace: "if (false)"}
+- {rule: a pod that nothing makes anew is not deleted for lack of room, file: core/rules/ClaimReview.java, find: "s.bare() && !movable(s)", replace: "s.bare() && !idle(s)"}
+- {rule: a pod that nothing makes anew is not deleted for a cordon, file: core/rules/ClaimReview.java, find: "var unfit = movable(s)", replace: "var unfit = idle(s)"}
+- {rule: an instance keeps running while its move waits for an earlier owner, file: core/rules/ClaimReview.java, find: ".or(() -> Startup.beforeMove(s, why))", replace: ""}
+- {rule: another machine under the same name has no claim, file: core/rules/ClaimReview.java, find: "if (!node.machine().sameMachine(claim.machine()))", replace: "if (false)"}
+- {rule: a node that takes no pod is left where nothing runs, file: core/rules/ClaimReview.java, find: ".or(() -> Succession.barrier(node) .map(b -> new Unfit(ReleaseReason.Unschedulable, b.message())))", replace: ""}
+- {rule: a pod that nothing makes anew is in the way only while it is there, file: core/rules/ClaimReview.java, find: "s.bare() && !movable(s)", replace: "s.bare()"}
+- {rule: a node that somebody else is about to switch off is left before, file: core/rules/ClaimReview.java, find: "if (urgent(s)) {", replace: "if (false) {"}
+- {rule: planned moves wait until nothing is under way, file: core/rules/ClaimReview.java, find: "return underWay(s).or(() -> inTheWay(s))", replace: "return inTheWay(s)"}
+- {rule: a claim is left before what runs in its place is adopted, file: core/rules/ClaimReview.java, find: "if (Adoption.node(s).isPresent())", replace: "if (false)"}
+- {rule: a pod without a controller is not stopped for order's sake, file: core/rules/ClaimReview.java, find: "() -> s.bare()", replace: "() -> false"}
+- {rule: nothing is stopped for a pod that would be refused, file: core/rules/ClaimReview.java, find: ".refusing()", replace: ".refusing().filter(_ -> false)"}
+- {rule: an epoch that was sealed is used up, file: core/rules/ClaimReview.java, find: "if (sealed(record, claim)) {", replace: "if (false) {"}
+- {rule: nothing goes back to a node that flaps, file: core/rules/Failback.java, find: "if (flapping.isPresent())", replace: "if (false)"}
+- {rule: nothing goes back to where a fence may yet strike, file: core/rules/Failback.java, find: "if (struck.isPresent()) {", replace: "if (false) {"}
+- {rule: nothing leaves for a place twice that it found taken, file: core/rules/Failback.java, find: "if (again.isPresent()) {", replace: "if (false) {"}
+- {rule: failback waits for the soak time, file: core/rules/Failback.java, find: "if (soaked.isAfter(s.state().now()))", replace: "if (false)"}
+- {rule: failback waits for the window, file: core/rules/Failback.java, find: "return window.get().open() ?", replace: "return true ?"}
+- {rule: a home that failed is tried ever more rarely, file: core/rules/Failback.java, find: "if (failed.isPresent()) {", replace: "if (false) {"}
+- {rule: nobody leaves for another place than it would be given, file: core/rules/Failback.java, find: ".filter(t::equals)", replace: ""}
+- {rule: a node that is lost is left only where proof can come, file: core/rules/Failover.java, find: "s.provable(node) ||", replace: "true ||"}
+- {rule: a removed owner is left, file: core/rules/Failover.java, find: "if (!s.mayRun(node.name())) {", replace: "if (false) {"}
+- {rule: a node that answers is kept while nothing could start elsewhere, file: core/rules/Failover.java, find: ": ClaimReview.inTheWay(s);", replace: ": Optional.<Refusal>empty();"}
+- {rule: a lost node is given up only where the group could start afterwards, file: core/rules/Failover.java, find: "StartBlockers.after(s, node.name()).filter(Refusal::lasting)", replace: "Optional.<Refusal>empty()"}
+- {rule: what passes by itself delays no fence, file: core/rules/Failover.java, find: "StartBlockers.after(s, node.name()).filter(Refusal::lasting)", replace: "StartBlockers.after(s, node.name())"}
+- {rule: a Job whose pod has failed has not finished, file: core/rules/FinishedJobs.java, find: "p.phase() == ObservedPod.Phase.SUCCEEDED", replace: "p.terminal()"}
+- {rule: what was let go does not hold the deletion by its end, file: core/rules/GroupDeletion.java, find: ".filter(p -> p.held() || p.node().filter(s::answers).isEmpty())", replace: ""}
+- {rule: an instance in doubt holds the deletion of its group, file: core/rules/GroupDeletion.java, find: "if (!steps.isEmpty() || !inDoubt(s).isEmpty())", replace: "if (!steps.isEmpty())"}
+- {rule: a deleted group takes back what is not yet open, file: core/rules/GroupDeletion.java, find: "if (pod.gate() && !pod.deleted() && (unsettled || pod.held() && instance.isEmpty()))", replace: "if (false)"}
+- {rule: a deleted group takes back what a late claim could admit, file: core/rules/GroupDeletion.java, find: "&& (unsettled || pod.held() && instance.isEmpty())", replace: "&& unsettled"}
+- {rule: a deleted group lets nothing go on a node that is silent, file: core/rules/GroupDeletion.java, find: "pod.node().map(s::answers).orElse(true)", replace: "true"}
+- {rule: what may run on a silent node holds the deletion though the record is lost, file: core/rules/GroupDeletion.java, find: "p.node().isPresent() && !goesOn(s, p)", replace: "p.node().isPresent() && p.deleted()"}
+- {rule: a deleted group writes down what it lets go no more, file: core/rules/GroupDeletion.java, find: "p.node().isPresent() && !goesOn(s, p)", replace: "p.node().filter(n -> p.deleted() || !s.answers(n)).isPresent()"}
+- {rule: a deleted group writes nothing twice into its record, file: core/rules/GroupDeletion.java, find: "|| Lists.any(pods, s.unknowns()::contains)", replace: ""}
+- {rule: a new epoch for the voters begins only if they are outdated, file: core/rules/NewVoters.java, find: "s.state().surroundings().testimony().votersOutdated() &&", replace: ""}
+- {rule: the voters do not change while an admitted pod is gated, file: core/rules/NewVoters.java, find: "&& !hasGatedInstance(s)", replace: ""}
+- {rule: no new epoch begins while its pod stops, file: core/rules/NewVoters.java, find: "&& ClaimReview.underWay(s).isEmpty()", replace: ""}
+- {rule: no pod creation is retried without quorum, file: core/rules/NextPod.java, find: "s.declared().run() != Declaration.Run.ALWAYS || !s.quorum().yes()", replace: "false"}
+- {rule: the record of a node that a group does not list is left alone, file: core/rules/NodeUpkeep.java, find: "owners.addAll(s.list());", replace: "owners.addAll(s.state().nodes().keySet());"}
+- {rule: a node that was lost is noted, file: core/rules/NodeUpkeep.java, find: "recovery == NodeRecord.Recovery.DOWN || !boot.equals(before.bootId())", replace: "false"}
+- {rule: a fence that came to nothing keeps nobody away, file: core/rules/NodeUpkeep.java, find: "fenced(s, node, boot, before) ? boot", replace: "boot.equals(before.fencedBoot()) ? boot"}
+- {rule: a change of owners that costs the quorum is not taken over, file: core/rules/OwnerChange.java, find: "case NO -> refuse(", replace: "case NO -> Optional.empty(); default -> refuse("}
+- {rule: a node that leaves the list forgets the group, file: core/rules/OwnerChange.java, find: "NodeUpkeep.farewell(s, leaving)", replace: "List.<Step>of()"}
+- {rule: room on a node that leaves the list is given up, file: core/rules/OwnerChange.java, find: "NodeUpkeep.givenUp(s, leaving)", replace: "List.<Step>of()"}
+- {rule: undecided votes take no change of owners over, file: core/rules/OwnerChange.java, find: "|| s.record().held().isEmpty()", replace: "|| !s.quorum().yes() || s.record().held().isEmpty()"}
+- {rule: a slip in the owner list stops nothing of a contradiction, file: core/rules/OwnerChange.java, find: " && !s.contradictory()", replace: ""}
+- {rule: a reboot replaces no pod that the agent has admitted, file: core/rules/Reboot.java, find: "&& agents.unrequestedPods().contains(pod.uid())", replace: ""}
+- {rule: a reboot replaces no running pod, file: core/rules/Reboot.java, find: "c.state() == ObservedContainer.State.RUNNING", replace: "false"}
+- {rule: after a stop by hand a record made anew knows of it, file: core/rules/Rebuild.java, find: "s.halt().orElse(ReleaseReason.Rebuilt)", replace: "ReleaseReason.Rebuilt"}
+- {rule: a lost record never lowers the epoch, file: core/rules/Rebuild.java, find: "var epoch = Math.max(before.epoch(), s.floor());", replace: "var epoch = before.epoch();"}
+- {rule: what passed the gate goes into a rebuilt record, file: core/rules/Rebuild.java, find: "for (var pod : s.unknowns()) {", replace: "for (var pod : List.<io.quorate.core.state.ObservedPod>of()) {"}
+- {rule: pods that a lost record may have admitted are taken back, file: core/rules/Rebuild.java, find: "if (!doubtful.isEmpty()) {", replace: "if (false) {"}
+- {rule: of several instances a rebuilt record names none as right, file: core/rules/Rebuild.java, find: "if (unsettled.isEmpty() || !together(unsettled))", replace: "if (unsettled.isEmpty())"}
+- {rule: what runs on under a lost epoch gets one that nobody had, file: core/rules/Rebuild.java, find: "anew ? epoch + 1 : epoch", replace: "epoch"}
+- {rule: the record is written before anything else, file: core/rules/Rebuild.java, find: "return List.of(new Step.WriteRecord(merged(s), Change.Created, \"The group's record was created.\"));", replace: "return List.of();"}
+- {rule: what one claim let through is one claim again once it is all bound, file: core/rules/Rebuild.java, find: "s.unclaimed() && together(s.record().unsettled())", replace: "s.unclaimed() && s.record().unsettled().size() == 1"}
+- {rule: what was found stays on the machine that it was found on, file: core/rules/Rebuild.java, find: "found.map(i -> i.adopted(shown, s.state().now())).orElseGet(", replace: "Optional.<Instance>empty().orElseGet("}
+- {rule: votes are revoked only if the group allows it, file: core/rules/Revocation.java, find: "s.declared().failover().revokesVotes() &&", replace: ""}
+- {rule: votes are revoked only if that proves the stop, file: core/rules/Revocation.java, find: "&& s.guarded(node)", replace: ""}
+- {rule: votes are revoked only if the group can start elsewhere, file: core/rules/Revocation.java, find: "StartBlockers.after(s, node.name())", replace: "Optional.<Refusal>empty()"}
+- {rule: votes are not revoked while all kubelets stop, file: core/rules/Revocation.java, find: "&& renewedSince &&", replace: "&&"}
+- {rule: votes are not revoked while all kubelets return, file: core/rules/Revocation.java, find: "&& !r.since().plus(s.state().downAfter()).isAfter(s.state().now())", replace: ""}
+- {rule: nothing is started while a change of owners is pending, file: core/rules/StartBlockers.java, find: ".or(() -> OwnerChange.refusal(s))", replace: ""}
+- {rule: a resource renamed waits for the end of its old instance, file: core/rules/StartBlockers.java, find: "(i.ungated() || s.record().rightful(i)) && !declared(s, i.resource())", replace: "false"}
+- {rule: a resource that was taken out keeps the group from no other node, file: core/rules/StartBlockers.java, find: "return gravest(s).or(() -> constraints(s))", replace: "return gravest(s).or(() -> undeclared(s)).or(() -> constraints(s))"}
+- {rule: what runs is not stopped where constraints would keep it down, file: core/rules/StartBlockers.java, find: "return gravest(s).or(() -> constraints(s))", replace: "return gravest(s)"}
+- {rule: what runs is not stopped while what comes first is missing, file: core/rules/StartBlockers.java, find: ".or(() -> waits(s, s.declared().workloads().getFirst()))", replace: ""}
+- {rule: a workload that changes its resource waits for its old pod, file: core/rules/StartBlockers.java, find: "if (twin.isPresent())", replace: "if (false)"}
+- {rule: nothing is started without quorum, file: core/rules/StartBlockers.java, find: "return s.quorum().yes() ? Optional.empty()", replace: "return !s.quorum().no() ? Optional.empty()"}
+- {rule: a claim needs everything earlier proven stopped, file: core/rules/StartBlockers.java, find: "var earlier = s.record().unsettled(i -> !s.record().rightful(i));", replace: "var earlier = List.<Instance>of();"}
+- {rule: nothing is started on another machine than the claimed one, file: core/rules/StartBlockers.java, find: "filter(c -> !node.machine().sameMachine(c.machine()))", replace: "filter(c -> false)"}
+- {rule: several pods at the gate are not let through, file: core/rules/StartBlockers.java, find: "if (pods.size() > 1)", replace: "if (pods.size() > 9)"}
+- {rule: other gates come first, file: core/rules/StartBlockers.java, find: "return pod.otherGates().isEmpty() ?", replace: "return true ?"}
+- {rule: a workload of the wrong shape is not started, file: core/rules/StartBlockers.java, find: "return problems.isEmpty() ?", replace: "return true ?"}
+- {rule: a group whose parts all wait for objects could not start elsewhere, file: core/rules/StartBlockers.java, find: "if (first.isEmpty()) {", replace: "if (false) {"}
+- {rule: a pod without a controller is not ready to fail over, file: core/rules/StartBlockers.java, find: "s.bare() ? refuse(\"NoController\"", replace: "false ? refuse(\"NoController\""}
+- {rule: what passes does not hide what lasts, file: core/rules/StartBlockers.java, find: "return Lists.find(all, Refusal::lasting).or(() -> all.stream().findFirst());", replace: "return all.stream().findFirst();"}
+- {rule: a part that has nothing to run keeps none of the others, file: core/rules/StartBlockers.java, find: "return blocked.size() < first.size()", replace: "return blocked.isEmpty()"}
+- {rule: a loop of failed starts backs off, file: core/rules/StartLoop.java, find: "if (weight < DELAY_FROM) {", replace: "if (true) {"}
+- {rule: a pod that cannot begin leaves its node, file: core/rules/StartTimeout.java, find: "Optional.of(NOT_BEGUN)", replace: "Optional.empty()"}
+- {rule: what has been ready once has started, file: core/rules/StartTimeout.java, find: "!p.ready() && instance.readyAt().isEmpty()", replace: "!p.ready()"}
+- {rule: a start has time until its deadline, file: core/rules/StartTimeout.java, find: ".filter(d -> !d.isAfter(s.state().now()))", replace: ""}
+- {rule: a start is timed by who looks on and not by who admitted it, file: core/rules/StartTimeout.java, find: "s.state().now().plus(l).minus(p.notReadyFor())", replace: "instance.since().plus(l)"}
+- {rule: a gate opens only with room allotted under this epoch, file: core/rules/Starting.java, find: "allocation(s, claim.get().epoch(), there", replace: "allocation(s, there.map(Allocation::epoch).orElse(claim.get().epoch()), there"}
+- {rule: a group that runs says whom it keeps away by now, file: core/rules/Starting.java, find: "there.filter(due::equals)", replace: "there.filter(a -> a.epoch() == due.epoch() && a.requests().equals(due.requests()))"}
+- {rule: a finalizer that is missing is put back before the gate opens, file: core/rules/Starting.java, find: "if (!pod.get().heldNow())", replace: "if (false)"}
+- {rule: the room of a workload that is gone is given back, file: core/rules/Starting.java, find: "case Workload.None _,Workload.Idle _,Workload.Done _,Workload.Failed _ -> false;", replace: "case Workload.None _,Workload.Idle _,Workload.Done _,Workload.Failed _ -> true;"}
+- {rule: the room of what still stops is kept, file: core/rules/Starting.java, find: "(makes(s, r) || !s.record().unsettled(r.name()).isEmpty())", replace: "makes(s, r)"}
+- {rule: an epoch is one more than the last, file: core/rules/Starting.java, find: "s.record().epoch() + 1", replace: "Math.max(1, s.record().epoch())"}
+- {rule: room is allotted before the claim, file: core/rules/Starting.java, find: "if (allotted(s, node).filter(room::equals).isEmpty()) {", replace: "if (false) {"}
+- {rule: the room allotted is what the claim counts on, file: core/rules/Starting.java, find: "allotted(s, node).filter(room::equals)", replace: "allotted(s, node).filter(a -> a.epoch() == epoch)"}
+- {rule: the claim admits the pod, file: core/rules/Starting.java, find: "next = next.admit(instance(s, pod, claim));", replace: ""}
+- {rule: one instance of a resource at a time, file: core/rules/Starting.java, find: "if (unsettled.size() > 1 || !Sequence.mayStart(s, resource)) { return List.of(); } return unsettled.isEmpty()", replace: "if (!Sequence.mayStart(s, resource)) { return List.of(); } return !StartBlockers.candidates(s, resource).isEmpty()"}
+- {rule: a pod is held before it is admitted, file: core/rules/Starting.java, find: "return List.of(hold(pod, \"the pod needs the finalizer before it is admitted\"));", replace: ""}
+- {rule: a pod held under a lost record is held anew, file: core/rules/Starting.java, find: "if (!pod.heldNow()) { return List.of(hold(pod, \"the pod needs", replace: "if (!pod.held()) { return List.of(hold(pod, \"the pod needs"}
+- {rule: nothing runs under an epoch that the record alone knows, file: core/rules/Starting.java, find: "return s.state().shownEpoch() < claim.epoch()", replace: "return false"}
+- {rule: an epoch that was rewritten on a pod is put back, file: core/rules/Starting.java, find: "pod.get().epoch().equals(OptionalLong.of(claim.get().epoch()))", replace: "pod.get().epoch().isPresent()"}
+- {rule: room that is not needed any more is given back, file: core/rules/Starting.java, find: "there.filter(a -> replaced(s))", replace: "there"}
+- {rule: the room of a pod that is made anew is kept, file: core/rules/Starting.java, find: "there.filter(a -> replaced(s))", replace: "there.filter(a -> false)"}
+- {rule: early voting record before the gate opens, file: core/rules/Starting.java, find: "VotingRecordUpdates.awaitedConfirmation(s, instance).isPresent()", replace: "false"}
+- {rule: what has no right to run is deleted, file: core/rules/Stopping.java, find: "if (inTurn(s, instance, pod)) {", replace: "if (false) {"}
+- {rule: what was found is not ours to stop, file: core/rules/Stopping.java, find: "!pod.deleted() && !instance.ungated() &&", replace: "!pod.deleted() &&"}
+- {rule: a finalizer goes only when the record knows the end, file: core/rules/Stopping.java, find: "if (instance.settled()) {", replace: "if (instance.settled() || pod.terminal()) {"}
+- {rule: on a dead node the deletion is forced before the finalizer goes, file: core/rules/Stopping.java, find: "if (!finished && pod.deleted())", replace: "if (false)"}
+- {rule: a stale pod at the gate is made anew, file: core/rules/Stopping.java, find: "if (pod.gate() && pod.stale() && !pod.deleted())", replace: "if (false)"}
+- {rule: an ended pod is deleted, file: core/rules/Stopping.java, find: "if (pod.terminal()) {", replace: "if (false) {"}
+- {rule: a revoked pod is replaced, file: core/rules/Stopping.java, find: "revokedPods().contains(pod.uid())", replace: "revokedPods().contains(\"\")"}
+- {rule: in a contradiction nothing that may run is deleted, file: core/rules/Stopping.java, find: "s.contradictory() ? makesWay(s, instance) : !s.record()", replace: "!s.record()"}
+- {rule: in a contradiction what never ran makes way, file: core/rules/Stopping.java, find: "s.contradictory() ? makesWay(s, instance)", replace: "s.contradictory() ? false"}
+- {rule: in a contradiction a pod that nobody makes again stays, file: core/rules/Stopping.java, find: "&& !s.bare(instance.resource())", replace: ""}
+- {rule: of two under one claim the one that never ran makes way, file: core/rules/Stopping.java, find: "|| s.doubled(instance)", replace: ""}
+- {rule: what ended outside on a lost node does not keep its name, file: core/rules/Stopping.java, find: "} else if (StopProof.shows(pod) && !pod.forced() && pod.node().filter(s::lost).isPresent()) {", replace: "} else if (false) {"}
+- {rule: only what has ended is taken away from a lost node, file: core/rules/Stopping.java, find: "} else if (StopProof.shows(pod) && !pod.forced()", replace: "} else if (pod.deleted() && !pod.forced()"}
+- {rule: who waits to hear that a proven stopped pod has failed hears it, file: core/rules/Stopping.java, find: "!pod.awaited().isEmpty()", replace: "false"}
+- {rule: a stranger is kept by the finalizer, file: core/rules/UngatedPods.java, find: ".filter(p -> !p.held() && !p.deleted())", replace: ".filter(p -> false)"}
+- {rule: a stranger goes into the record, file: core/rules/UngatedPods.java, find: "if (s.ungated().isEmpty())", replace: "if (true)"}
+- {rule: an instance that is not ready any more is left for as long as the group says, file: core/rules/Unready.java, find: "d -> !d.isAfter(s.state().now())", replace: "d -> true"}
+- {rule: what runs on a silent node is not called unready, file: core/rules/Unready.java, find: "&& s.state().node(instance.node()).heartbeat().heardWithin(s.state().downAfter())", replace: ""}
+- {rule: withdrawn votes do not resume within the epoch, file: core/rules/VotingRecordUpdates.java, find: "|| recorded.filter(VotingRecord::isWithdrawn).isPresent()", replace: ""}
+- {rule: a pod that is no longer guarded withdraws the votes, file: core/rules/VotingRecordUpdates.java, find: "observations.unguardedPods().contains(pod)", replace: "false"}
+- {rule: early voting record only for a pod with the agent volume, file: core/rules/VotingRecordUpdates.java, find: "&& agents.podsWithAgentVolume().contains(instance.podUid())", replace: ""}
+- {rule: early voting record only for a pod without another permit, file: core/rules/VotingRecordUpdates.java, find: "&& !agents.unguardedPods().contains(instance.podUid())", replace: ""}
+- {rule: handover keeps the previous config, file: core/rules/VotingRecordUpdates.java, find: "voting.pods(), voting.configs()", replace: "voting.pods(), List.of()"}
+- {rule: handover lasts until the pods run under the new config, file: core/rules/VotingRecordUpdates.java, find: "!reported.pods().containsAll(recordedPods)", replace: "false"}
+- {rule: handover needs a confirmed config, file: core/rules/VotingRecordUpdates.java, find: "agents.guarded().filter(g -> g.config().equals(voting.config())).isPresent()", replace: "true"}
+- {rule: a pod that nothing makes anew and found no room is tried elsewhere once it is deleted, file: core/rules/WorkloadFailure.java, find: "!p.deleted() || s.bare(instance.resource())", replace: "!p.deleted()"}
+- {rule: a Job that finds no place moves no database, file: core/rules/WorkloadFailure.java, find: "instanceof Workload.Valid(String kind, String _) && kind.equals(Workload.JOB)", replace: "== null"}
+- {rule: a Job that is all there is moves its group, file: core/rules/WorkloadFailure.java, find: "&& Lists.any(s.record().unsettled(), i -> !i.resource().equals(resource) && s.record().rightful(i))", replace: ""}
+- {rule: a part that may not start where the others run takes them along, file: core/rules/WorkloadFailure.java, find: ".or(() -> shut(s, node))", replace: ""}
+- {rule: a silence that may end at once moves nothing, file: core/rules/WorkloadFailure.java, find: ".filter(n -> !n.silent(s.state().downAfter()))", replace: ""}
+- {rule: what runs is not stopped for a fence that is not decided, file: core/rules/WorkloadFailure.java, find: ".filter(u -> u.why() != ReleaseReason.Fenced)", replace: ""}
+- {rule: what runs is not stopped while it is unclear what it is, file: core/rules/WorkloadFailure.java, find: ".filter(t -> StartBlockers.undeclared(s).isEmpty())", replace: ""}
+- {rule: what runs well is not stopped while the group could start nowhere else, file: core/rules/WorkloadFailure.java, find: "ClaimReview.underWay(s).or(", replace: "Optional.<Refusal>empty().or("}
+- {rule: what runs well is not stopped for a node that a fence may yet hit, file: core/rules/WorkloadFailure.java, find: "Succession.struck(s.state(), n, \"Start\") .or(", replace: "Optional.<Refusal>empty().or("}
+- {rule: an unschedulable pod tries the next owner, file: core/rules/WorkloadFailure.java, find: "return stuck(s, node)", replace: "return Optional.<WorkloadFailure>empty()"}
+- {rule: what runs well is not stopped for a place where the rest has failed, file: core/rules/WorkloadFailure.java, find: "-> well ?", replace: "-> false ?"}
+- {rule: what fails moves the group only where somebody can follow, file: core/rules/WorkloadFailure.java, find: "return ClaimReview.inTheWay(s)", replace: "return Optional.<Refusal>empty()"}
+- {rule: a scheduler that has just started is not believed at once, file: core/rules/WorkloadFailure.java, find: "refused(s, i).filter(t -> !t.isAfter(s.state().now())).isPresent())", replace: "refused(s, i).isPresent())"}

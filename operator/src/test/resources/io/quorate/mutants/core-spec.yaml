@@ -1,0 +1,1 @@
+- {rule: a group accepts only the evidence it names, file: core/spec/Declaration.java, find: "return kind.always() || fencing.accepts().contains(kind);", replace: "return true;"}

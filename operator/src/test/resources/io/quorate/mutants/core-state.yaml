@@ -1,0 +1,15 @@
+- {rule: "a group may wait longer than the operator, never shorter", file: core/state/GroupState.java, find: "return declared.compareTo(downAfter) > 0 ? declared : downAfter;", replace: "return declared;"}
+- {rule: who waits long before it leaves a node does so, file: core/state/GroupState.java, find: "&& !declared.failover().patient()", replace: ""}
+- {rule: a silent owner does not vote, file: core/state/NodeHealth.java, find: "return this == ONLINE;", replace: "return this == ONLINE || this == SILENT;"}
+- {rule: an unproven owner does not vote, file: core/state/NodeHealth.java, find: "return this == ONLINE;", replace: "return this == ONLINE || this == UNPROVEN;"}
+- {rule: an undecided vote stops nothing, file: core/state/NodeHealth.java, find: "return this == SUSPECT || unseen();", replace: "return false;"}
+- {rule: a node of which nothing is known is fenced by nobody, file: core/state/ObservedNode.java, find: "&& (exists || record.isPresent());", replace: ";"}
+- {rule: silence of most nodes at once stops nothing yet, file: core/state/ObservedNode.java, find: "return NodeHealth.MASS_SILENCE;", replace: "return NodeHealth.SILENT;"}
+- {rule: only what has ended is left out, file: core/state/ObservedPod.java, find: "return terminal() && phaseByKubelet && !containers.isEmpty()", replace: "return phaseByKubelet && !containers.isEmpty()"}
+- {rule: only a deleted pod can prove its stop, file: core/state/StopProof.java, find: "return pod.deleted() && pod.terminal()", replace: "return pod.terminal()"}
+- {rule: only the kubelet's word proves a stop, file: core/state/StopProof.java, find: "&& pod.phaseByKubelet()", replace: ""}
+- {rule: a running container is no stop, file: core/state/StopProof.java, find: "case RUNNING -> false;", replace: "case RUNNING -> true;"}
+- {rule: a container that waits to start again is no stop, file: core/state/StopProof.java, find: "!container.everStarted()", replace: "true"}
+- {rule: some container must be reported, file: core/state/StopProof.java, find: "c.state() != ObservedContainer.State.UNREPORTED", replace: "true"}
+- {rule: what no record knows is recorded before its end is believed, file: core/state/StopProof.java, find: "return shows(pod) && !pod.held();", replace: "return shows(pod);"}
+- {rule: only a terminal phase proves a stop, file: core/state/StopProof.java, find: "pod.deleted() && pod.terminal() &&", replace: "pod.deleted() &&"}

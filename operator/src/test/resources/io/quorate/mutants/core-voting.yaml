@@ -1,0 +1,37 @@
+- {rule: a lease needs a majority of votes, file: core/voting/LeaseHolder.java, find: ".skip(config.majority() - 1L)", replace: ""}
+- {rule: a holder that receives no responses sends only pre-votes, file: core/voting/LeaseHolder.java, find: ".compareTo(REACHABILITY_WINDOW) > 0", replace: ".compareTo(REACHABILITY_WINDOW) > 9"}
+- {rule: a late response does not replace a newer one, file: core/voting/LeaseHolder.java, find: "BinaryOperator.maxBy(order)", replace: "(a, b) -> b"}
+- {rule: a holder without a lease yields to a higher epoch, file: core/voting/LeaseHolder.java, find: "&& (highestEpoch <= config.epoch() || now.compareTo(expiresAt()) < 0)", replace: ""}
+- {rule: a vote counts from its own request, file: core/voting/LeaseHolder.java, find: "pendingRequests.get(number)", replace: "pendingRequests.values().stream().findFirst().orElse(null)"}
+- {rule: a released epoch cannot be resumed, file: core/voting/LeaseHolder.java, find: "return other.epoch() > config.epoch()", replace: "return !other.equals(config)"}
+- {rule: the lock time is longer than the hold time, file: core/voting/LeaseTiming.java, find: "hold.plus(MARGIN)", replace: "hold"}
+- {rule: the usable hold allows for a slow clock on the holder, file: core/voting/LeaseTiming.java, find: ".multipliedBy(11).dividedBy(12)", replace: ""}
+- {rule: the usable hold allows for a fast clock on the voter, file: core/voting/LeaseTiming.java, find: ".multipliedBy(12).dividedBy(13)", replace: ""}
+- {rule: a restarted voter stays locked, file: core/voting/Voter.java, find: "now.plus(vote.lockAfterRestart())", replace: "now"}
+- {rule: a restarted voter keeps its inherited lock, file: core/voting/Voter.java, find: "now.plus(vote.lockAfterRestart())", replace: "now.plus(vote.lock())"}
+- {rule: an epoch is granted to one node, file: core/voting/Voter.java, find: "var renewal = sameHolder && vote.epoch() == epoch;", replace: "var renewal = vote.epoch() == epoch;"}
+- {rule: a locked voter refuses other nodes, file: core/voting/Voter.java, find: "&& (sameHolder || holderStopped || isFree(now))", replace: ""}
+- {rule: an epoch is sealed only after the lock expires, file: core/voting/Voter.java, find: "if (!isFree(now)) {", replace: "if (false) {"}
+- {rule: a sealed epoch is granted to no node, file: core/voting/Voter.java, find: "vote.epoch() > epoch ? this", replace: "vote.epoch() >= epoch ? this"}
+- {rule: the release of a lower epoch does not unlock the voter, file: core/voting/Voter.java, find: "vote.isGrantedTo(holder) && vote.epoch() <= epoch", replace: "vote.isGrantedTo(holder)"}
+- {rule: a voter reports the highest requested epoch, file: core/voting/Voter.java, find: "refreshesHighest ? epoch : knownEpoch", replace: "knownEpoch"}
+- {rule: a higher epoch that is no longer requested is forgotten, file: core/voting/Voter.java, find: "now.compareTo(highestEpochUntil) < 0 ? highestEpoch : 0", replace: "highestEpoch"}
+- {rule: a higher epoch is remembered while it is requested, file: core/voting/Voter.java, find: "request.wantsVote() && epoch >= knownEpoch", replace: "request.wantsVote() && epoch > knownEpoch"}
+- {rule: a pre-vote does not raise the highest epoch, file: core/voting/Voter.java, find: "request.wantsVote() && epoch >= knownEpoch", replace: "epoch >= knownEpoch"}
+- {rule: a reordered request does not shorten the persisted lock, file: core/voting/Voter.java, find: "renewal && vote.lock().compareTo(request.lock()) > 0 ? vote.lock() : request.lock()", replace: "request.lock()"}
+- {rule: a higher epoch does not shorten the lock, file: core/voting/Voter.java, find: "Collections.max(List.of(now.plus(lock), earlierLockEnd))", replace: "now.plus(lock)"}
+- {rule: a permanent vote ends only when its epoch is settled, file: core/voting/Voter.java, find: "&& isSettled(settledEpochs)", replace: ""}
+- {rule: an earlier epoch of the holder does not end a permanent vote, file: core/voting/Voter.java, find: "s.getKey() >= vote.epoch() &&", replace: ""}
+- {rule: an epoch of another node does not end a permanent vote, file: core/voting/Voter.java, find: "&& s.getValue().equals(h.node())", replace: ""}
+- {rule: an expiring vote stays locked even if its epoch is settled, file: core/voting/Voter.java, find: "var holderStopped = vote.isPermanent() &&", replace: "var holderStopped ="}
+- {rule: the next holder does not inherit the lock of a settled permanent vote, file: core/voting/Voter.java, find: "holderStopped ? now : Collections", replace: "Collections"}
+- {rule: a seal quorum overlaps every majority, file: core/voting/VotingConfig.java, find: "count(votes) > voters.size() - majority()", replace: "count(votes) >= voters.size() - majority()"}
+- {rule: a duplicate vote does not count, file: core/voting/VotingConfig.java, find: "voters.stream().filter(votes::contains).count()", replace: "votes.size()"}
+- {rule: a permanent lease needs a majority, file: core/voting/VotingParticipant.java, find: "h.config().isMajority(permanentVoters)", replace: "!permanentVoters.isEmpty()"}
+- {rule: an expiring vote does not count as permanent, file: core/voting/VotingParticipant.java, find: "|| number - firstPermanentRequest.getAsLong() < 0", replace: ""}
+- {rule: a refusal does not count as a permanent vote, file: core/voting/VotingParticipant.java, find: "if (!granted || !pending ||", replace: "if (!pending ||"}
+- {rule: a permanent vote for an earlier epoch does not count, file: core/voting/VotingParticipant.java, find: "|| !pending ||", replace: "||"}
+- {rule: a node without state refuses earlier epochs, file: core/voting/VotingParticipant.java, find: "persistentState().equals(VoterState.NONE) ?", replace: "false ?"}
+- {rule: a locked participant seals nothing, file: core/voting/VotingParticipant.java, find: "sealedEpoch < epoch && response.granted()", replace: "sealedEpoch < epoch"}
+- {rule: an agent that shuts down requests permanent votes, file: core/voting/VotingParticipant.java, find: "new VoteRequest(request.requester(), request.epoch(), PersistedVote.NO_EXPIRY, request.wantsVote())", replace: "request"}
+- {rule: permanent votes do not carry over to a new epoch, file: core/voting/VotingParticipant.java, find: "sameEpoch ? permanentVoters : Set.of()", replace: "permanentVoters"}

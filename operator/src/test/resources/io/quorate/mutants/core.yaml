@@ -1,0 +1,8 @@
+- {rule: the room of the claim comes before the gate, file: core/Planner.java, find: "() -> Starting.room(s),", replace: ""}
+- {rule: an unreadable record is not touched, file: core/Planner.java, find: "if (s.state().recorded() instanceof Recorded.Unreadable) { return List.of(); }", replace: ""}
+- {rule: a paused group keeps no room that it does not use, file: core/Planner.java, find: "Stopping.lettingGo(s)), () -> failed.skip(NodeUpkeep.withdrawals(s)),", replace: "Stopping.lettingGo(s)),"}
+- {rule: a paused group keeps no room for a claim that it will not make, file: core/Planner.java, find: "NodeUpkeep.withdrawals(s)), () -> NodeUpkeep.givenUp(s)", replace: "NodeUpkeep.withdrawals(s))"}
+- {rule: a paused group is not touched, file: core/Planner.java, find: "if (s.declared().run() == Declaration.Run.PAUSED)", replace: "if (false)"}
+- {rule: what may still run and is in no record holds the deletion, file: core/Planner.java, find: "() -> GroupDeletion.doubtful(s),", replace: ""}
+- {rule: a deleted group asks for a fence too, file: core/Planner.java, find: "() -> Sealing.steps(s), () -> Fencing.steps(s)); }", replace: "() -> Sealing.steps(s)); }"}
+- {rule: a deleted group keeps true what its proof rests on, file: core/Planner.java, find: "() -> NodeUpkeep.doubtful(s),", replace: ""}

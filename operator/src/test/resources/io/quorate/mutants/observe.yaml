@@ -1,0 +1,110 @@
+- {rule: the pod that a workload has in another group is waited for, file: observe/GroupPodReader.java, find: "() -> elsewhere(valid, resource, others)", replace: "() -> Optional.<String>empty()"}
+- {rule: who has lost the label is looked at if the record knows it, file: observe/GroupPodReader.java, find: ".ifPresent(pods::add));", replace: ".isPresent());"}
+- {rule: where new pods are not gated nothing is started, file: observe/GroupPodReader.java, find: ".or(() -> gates.missing(namespace, own.pods()))", replace: ""}
+- {rule: what runs from before the label is found, file: observe/GroupPodReader.java, find: "others(workloads, declared, pods, made).forEach(", replace: "Map.<Pod, String>of().forEach("}
+- {rule: what ended long ago does not stand in the way, file: observe/GroupPodReader.java, find: "leftovers.hasEnded(api, other.getKey(), other.getValue())", replace: "false"}
+- {rule: room on an owner that left the list while the record was lost is found, file: observe/Observer.java, find: "nodes.addAll(owners(group));", replace: ""}
+- {rule: a lost record is made anew with the owners that were in force, file: observe/Observer.java, find: "new Recorded.Absent(owners(group))", replace: "recorded"}
+- {rule: a deletion is seen before the boot that it is noted with, file: observe/Observer.java, find: "readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights,", replace: "readable(recorded.value(), seen.unreadable), seen.sights, pods(api, group, record).stream().map(p -> PodReading.of(p, PodReading.resource(p), declared.uid(), recorded.uid(), kubelets, stale(workloads, p, declared, made), began)).toList(),"}
+- {rule: a group made anew does not begin below what its pods show, file: observe/Observer.java, find: "mapToLong(p -> PodReading.epoch(p).orElse(0))", replace: "mapToLong(p -> 0)"}
+- {rule: a Lease is asked for at each look, file: observe/Observer.java, find: "api.nodeLease(name).ifPresentOrElse(l -> heartbeats.read(l, asked), () -> heartbeats.missing(name, asked));", replace: ""}
+- {rule: nodes of instances are looked at after they left the list, file: observe/Observer.java, find: "record.instances().stream().map(Instance::node).filter(n -> !n.isEmpty()).forEach(nodes::add);", replace: ""}
+- {rule: a node record that cannot be read stops the group, file: observe/Observer.java, find: "return unreadable.isEmpty() ||", replace: "return true ||"}
+- {rule: a proof rests on the fence as it is now, file: observe/Observer.java, find: "Fences.proves(f, doubtful)", replace: "false"}
+- {rule: only a higher priority goes first, file: observe/Rivals.java, find: "r.priority() > declared.priority()", replace: "r.priority() >= declared.priority()"}
+- {rule: nobody waits for ever for a rival, file: observe/Rivals.java, find: ".filter(r -> free(record, r, now).plus(KEPT).isAfter(now))", replace: ""}
+- {rule: nobody waits for ever for a rival from a node where it ran nothing, file: observe/Rivals.java, find: ".orElse(lost.since())", replace: ".orElse(now)"}
+- {rule: who waits for a person keeps no room, file: observe/Rivals.java, find: "&& !c.getReason().equals(\"FenceNeeded\")", replace: "&& false"}
+- {rule: a group of the same name has no claim on another's room, file: observe/Rivals.java, find: ".filter(g -> g.getMetadata().getUid().equals(allocation.groupUid()))", replace: ""}
+- {rule: no room is kept for who waits for its node, file: observe/Rivals.java, find: "&& rival.failover().kind() != FailoverPolicy.Kind.NEVER", replace: ""}
+- {rule: a taint that is not tolerated keeps off, file: observe/capacity/Barriers.java, find: ".filter(t -> pod.getSpec().getTolerations().stream().noneMatch(x -> tolerates(x, t)))", replace: ".filter(t -> false)"}
+- {rule: a volume that is elsewhere keeps off, file: observe/capacity/Barriers.java, find: ".filter(v -> !NodeTerms.of(v.getValue()).match(node))", replace: ".filter(v -> false)"}
+- {rule: the present node's name is no barrier to the next, file: observe/capacity/Barriers.java, find: "NodeTerms.withoutPin(p)", replace: "NodeTerms.of(p.getSpec())"}
+- {rule: an owner that a claim excludes is passed over, file: observe/capacity/Barriers.java, find: ".filter(n -> !n.equals(node.getMetadata().getName())).map(n -> \"PersistentVolumeClaim \"", replace: ".filter(n -> false).map(n -> \"PersistentVolumeClaim \""}
+- {rule: what has ended uses no room, file: observe/capacity/NodeLoads.java, find: ".filter(p -> TERMINAL_PHASES.stream().noneMatch(e -> e.equals(p.getStatus().getPhase())))", replace: ""}
+- {rule: the load of a node is reused only briefly, file: observe/capacity/NodeLoads.java, find: "liveReadsSince - last.readAt() < MAX_AGE.toNanos()", replace: "true"}
+- {rule: what other groups were allotted is not free, file: observe/capacity/RoomReading.java, find: "groups.forEach((group, allotted) -> bound.merge(group, allotted, PodRequests::larger));", replace: ""}
+- {rule: the group's own room is not in its way, file: observe/capacity/RoomReading.java, find: ".filter(a -> !a.groupUid().equals(declared.uid()))", replace: ""}
+- {rule: whom the scheduler would evict takes no room, file: observe/capacity/RoomReading.java, find: "|| l.priority() >= priority)", replace: "|| true)"}
+- {rule: no other group is counted as evicted, file: observe/capacity/RoomReading.java, find: "!l.group().isEmpty() || l.priority()", replace: "l.priority()"}
+- {rule: silence is confirmed by a read, file: observe/heartbeat/Heartbeats.java, find: "Math.max(0, beat.readAt() - Math.max(sightedSince, beat.seenAt()))", replace: "nanoTime.getAsLong() - Math.max(sightedSince, beat.seenAt())"}
+- {rule: an answer is as old as its question, file: observe/heartbeat/Heartbeats.java, find: "Math.max(before.readAt(), askedAt)", replace: "now"}
+- {rule: an answer that another has overtaken says nothing, file: observe/heartbeat/Heartbeats.java, find: "askedAt <= before.takenAt() && version < before.version()", replace: "false"}
+- {rule: after blindness nothing is known of any node, file: observe/heartbeat/Heartbeats.java, find: "if (now - contact > GAP.toNanos())", replace: "if (false)"}
+- {rule: after blindness nodes take their time to say that they are ready, file: observe/heartbeat/Heartbeats.java, find: "Math.max(allBackSince(), notReadySince", replace: "Math.max(sightedSince, notReadySince"}
+- {rule: a kubelet has time to correct an unknown status, file: observe/heartbeat/Heartbeats.java, find: "- delay.multipliedBy(2).toNanos()", replace: ""}
+- {rule: after blindness nodes take their time to come back, file: observe/heartbeat/Heartbeats.java, find: "silence.minus(delay).minus(slack)", replace: "silence.minus(slack)"}
+- {rule: a node that renews less often is not lost between two renewals, file: observe/heartbeat/Heartbeats.java, find: "return more <= 0 ? Duration.ZERO :", replace: "return true ? Duration.ZERO :"}
+- {rule: an uncertain renewal interval does not shorten a mass silence, file: observe/heartbeat/Heartbeats.java, find: "withMostNodes ||", replace: ""}
+- {rule: as long as an operator knows few renewals of a node it does not believe that one is late, file: observe/heartbeat/Heartbeats.java, find: "possible.compareTo(slack) > 0", replace: "false"}
+- {rule: renewals that nobody could see give no more time, file: observe/heartbeat/Heartbeats.java, find: "? beat.pace().afterConnectionLoss()", replace: "? beat.pace()"}
+- {rule: renewals that only a look finds give no more time, file: observe/heartbeat/Heartbeats.java, find: ".withLiveRead(written(lease))", replace: ".withWatchEvent(written(lease))"}
+- {rule: a Lease seen for the first time proves nothing, file: observe/heartbeat/Heartbeats.java, find: "!renewed.isEmpty() && isNew(version, now)", replace: "!renewed.isEmpty() && (before == null || isNew(version, now))"}
+- {rule: a renewal that may be old proves nothing, file: observe/heartbeat/Heartbeats.java, find: "m.revision() < version && now", replace: "now"}
+- {rule: a watch that is behind tells nothing, file: observe/heartbeat/Heartbeats.java, find: "|| version(lease) < before.version()", replace: ""}
+- {rule: a renewal seen again is not a new one, file: observe/heartbeat/Heartbeats.java, find: "if (before != null && before.renewed().equals(renewed)) {", replace: "if (false) {"}
+- {rule: who comes back last is not lost for that, file: observe/heartbeat/Heartbeats.java, find: "beat.seenAt() - together < 0", replace: "together == nanoTime.getAsLong()"}
+- {rule: nodes that are gone are not among the silent, file: observe/heartbeat/Heartbeats.java, find: "beats.keySet().stream().filter(n -> !beats.get(n).missing()).toList()", replace: "java.util.List.copyOf(beats.keySet())"}
+- {rule: who is late is silent with the others, file: observe/heartbeat/Heartbeats.java, find: "due.compareTo(down) > 0 ? down : due", replace: "down"}
+- {rule: a renewal under the taint is remembered, file: observe/heartbeat/Heartbeats.java, find: "return !last.isEmpty() && !last.equals(renewal);", replace: "return false;"}
+- {rule: a node that seems silent is asked for, file: observe/heartbeat/Heartbeats.java, find: "|| quiet >= counts && beat.readAt() - beat.seenAt() < counts", replace: ""}
+- {rule: a silent node is asked for in each look, file: observe/heartbeat/Heartbeats.java, find: "(beat.readAt() - since < 0 ||", replace: "(false ||"}
+- {rule: a node that renews less often than its Lease says is not lost between two renewals, file: observe/heartbeat/RenewIntervalEstimator.java, find: "&& d.compareTo(MAX_INTERVAL) <= 0", replace: "&& false"}
+- {rule: a late renewal gives no more time, file: observe/heartbeat/RenewIntervalEstimator.java, find: ".sorted()", replace: ".sorted(java.util.Comparator.reverseOrder())"}
+- {rule: a kubelet that starts anew renews no more often for that, file: observe/heartbeat/RenewIntervalEstimator.java, find: ".skip(gaps.size() - MIN_SAMPLES)", replace: ""}
+- {rule: a refused attempt begins when it is let through, file: observe/node/Attempts.java, find: ".filter(t -> !never)", replace: ".filter(t -> false)"}
+- {rule: an attempt has its time from when it was first seen, file: observe/node/Attempts.java, find: "first.putIfAbsent(sight(", replace: "first.put(sight("}
+- {rule: a method has told no lie of a kubelet that renews seldom, file: observe/node/FenceReading.java, find: "downAfter.plus(heartbeats.of(spec.node()).slack())", replace: "downAfter"}
+- {rule: a request that was refuted serves nobody, file: observe/node/FenceReading.java, find: ".filter(f -> refuted(f).isEmpty())", replace: ""}
+- {rule: an attempt serves what was asked for before it began, file: observe/node/FenceReading.java, find: "&& a.serves().contains(fence.getMetadata().getUid()))", replace: ")"}
+- {rule: an attempt on another boot serves nobody, file: observe/node/FenceReading.java, find: "return beside.stream().filter(f -> sameBoot(f, fence)).filter(", replace: "return beside.stream().filter("}
+- {rule: of requests for one boot the oldest begins, file: observe/node/FenceReading.java, find: "return Stream.concat(running, first)", replace: "return running"}
+- {rule: a person's word is void from the next renewal on, file: observe/node/Fences.java, find: "&& outlived(fence, heartbeats)", replace: "&& false"}
+- {rule: a person who is asked is waited for, file: observe/node/Fences.java, find: "return asked ?", replace: "return false ?"}
+- {rule: labels of a node that is gone select no method, file: observe/node/Fences.java, find: "return selector == null;", replace: "return true;"}
+- {rule: a method known to be broken fences nobody, file: observe/node/Fences.java, find: "broken(m) ? Fencer.BROKEN : m.getSpec()", replace: "m.getSpec()"}
+- {rule: a verdict speaks of the method that it has seen, file: observe/node/Fences.java, find: ".filter(s -> Objects.equals(s.observedGeneration(), method.getMetadata().getGeneration()))", replace: ""}
+- {rule: where every method is refused a person is asked, file: observe/node/Fences.java, find: "refused(succeeded) ? ObservedFence.State.FAILED : ObservedFence.State.RUNNING", replace: "ObservedFence.State.RUNNING"}
+- {rule: a method that selects a node no more is for one that is gone alone, file: observe/node/Fences.java, find: ".filter(f -> !asksAbout(f, node))", replace: ""}
+- {rule: a misspelt expression stops nothing, file: observe/policy/Expressions.java, find: "throw new Unanswered(\"the result is not a boolean\");", replace: "return false;"}
+- {rule: a namespace without the gate is asked again, file: observe/workload/GateCheck.java, find: "if (wrong.isEmpty() || question.equals(NEXT)) {", replace: "if (true) {"}
+- {rule: another gate does not hold a pod for Quorate, file: observe/workload/GateCheck.java, find: "PodReading.gated(api.createDryRun(probe))", replace: "!api.createDryRun(probe).getSpec().getSchedulingGates().isEmpty()"}
+- {rule: a question that was not understood has no answer, file: observe/workload/GateCheck.java, find: "if (!REFUSALS.contains(e.code()) && !failed(e))", replace: "if (false)"}
+- {rule: a webhook that fails keeps no group on a lost node, file: observe/workload/GateCheck.java, find: "&& !failed(e))", replace: ")"}
+- {rule: a dry run that was refused opens nothing, file: observe/workload/GateCheck.java, find: "return known ||", replace: "return true ||"}
+- {rule: a dry run that reached the quota was not gated, file: observe/workload/GateCheck.java, find: "&& !QUOTA.matcher(e.getMessage()).find()", replace: ""}
+- {rule: a copy of a gated pod does not bring its own gate, file: observe/workload/GateCheck.java, find: ".withSchedulingGates(List.of())", replace: ""}
+- {rule: a replica of the webhook that died keeps no group on its node, file: observe/workload/GateCheck.java, find: "|| failed(e) && e.getMessage().contains(WEBHOOK)", replace: ""}
+- {rule: a dry run that shows no gate opens nothing, file: observe/workload/GateCheck.java, find: "return hasGate(namespace, pods)", replace: "return hasGate(namespace, pods) || true"}
+- {rule: a dry run is made again, file: observe/workload/GateCheck.java, find: "nanoTime.getAsLong() - last.at() <", replace: "0 <"}
+- {rule: a Job has not finished for being gone, file: observe/workload/IdleReading.java, find: "if (finished) {", replace: "if (true) {"}
+- {rule: a rejected pod has ended only after its kubelet has cleaned up, file: observe/workload/LeftoverPods.java, find: "failed.plus(CLEANUP_TIME)", replace: "failed"}
+- {rule: a Job that was never there has not finished, file: observe/workload/ObjectReading.java, find: "job.equals(finished)", replace: "finished.isPresent()"}
+- {rule: a stop is overdue by the operator's clock, file: observe/workload/PodReading.java, find: ".map(t -> now.plusSeconds(", replace: ".map(t -> Instant.parse(t).plusSeconds("}
+- {rule: a phase counts where a kubelet stands behind it, file: observe/workload/PodReading.java, find: "var byKubelet = status.stream().filter(m -> byKubelet(pod, m, kubelets)).toList();", replace: "var byKubelet = status;"}
+- {rule: a phase that the garbage collector wrote under the kubelets' name does not count, file: observe/workload/PodReading.java, find: "\"PodFailed\".equals(c.getReason())", replace: "true"}
+- {rule: a kubelet that wrote before others did not confirm their phase, file: observe/workload/PodReading.java, find: "anyMatch(t -> others.stream().allMatch(o -> t.compareTo(o) > 0))", replace: "findAny().isPresent()"}
+- {rule: ephemeral containers run too, file: observe/workload/PodReading.java, find: "spec.getEphemeralContainers().forEach(c -> names.add(c.getName()));", replace: ""}
+- {rule: a container that ran before has begun, file: observe/workload/PodReading.java, find: "|| last != null && (last.getTerminated() != null || last.getRunning() != null)", replace: ""}
+- {rule: the epoch of another group does not count, file: observe/workload/PodReading.java, find: "of.filter(groupUid::equals).isPresent()", replace: "of.isPresent()"}
+- {rule: who is held under a lost record is not held now, file: observe/workload/PodReading.java, find: "&& under.equals(recordUid)", replace: ""}
+- {rule: a pod past its gate is never stale, file: observe/workload/PodReading.java, find: "gate && stale, PodRequests", replace: "stale, PodRequests"}
+- {rule: only an ephemeral container that has ended has stopped, file: observe/workload/PodReading.java, find: "return last.isPresent() && status.getState() != null && status.getState().getRunning() == null", replace: "return last.isPresent()"}
+- {rule: who is about to be given room is not unschedulable, file: observe/workload/PodReading.java, find: "(nominated == null || nominated.isEmpty())", replace: "true"}
+- {rule: who waits for a volume that is being made is not unschedulable, file: observe/workload/PodReading.java, find: "(c.getMessage() == null || EVERYWHERE.stream().noneMatch(c.getMessage()::contains))", replace: "true"}
+- {rule: failures of init containers count, file: observe/workload/PodReading.java, find: "return Stream.concat(pod.getStatus().getInitContainerStatuses().stream(), pod.getStatus().getContainerStatuses().stream());", replace: "return pod.getStatus().getContainerStatuses().stream();"}
+- {rule: a deletion is timed from when it was first seen, file: observe/workload/PodTimes.java, find: "new Sample(Math.min(f.at(), current.at()), f.firstSeen())", replace: "current"}
+- {rule: while nobody could tell of a stop none is overdue, file: observe/workload/PodTimes.java, find: ".filter(t -> t.firstSeen() >= heartbeats.heardSince(pod.node().orElse(\"\")))", replace: ""}
+- {rule: a node that is back has time to stop what was deleted while it was away, file: observe/workload/PodTimes.java, find: "heartbeats.heardSince(pod.node().orElse(\"\"))", replace: "heartbeats.heardSince(\"\")"}
+- {rule: a scheduler that was cut off refuses what it does not know, file: observe/workload/PodTimes.java, find: "p.node().isPresent() ? first.at() : Math.max(first.at(), heartbeats.allBackSince())", replace: "first.at()"}
+- {rule: the wait at the gate is no time of a start, file: observe/workload/PodTimes.java, find: "if (!p.ready() && !p.gate())", replace: "if (!p.ready())"}
+- {rule: only the volumes of listed drivers are exclusive, file: observe/workload/SharedVolumes.java, find: "!exclusiveDrivers.contains(csi.getDriver())", replace: "false"}
+- {rule: a ReadWriteMany volume is shared, file: observe/workload/SharedVolumes.java, find: "volume.getAccessModes().contains(READ_WRITE_MANY)", replace: "false"}
+- {rule: a workload whose next pod would pass unseen is none, file: observe/workload/WorkloadReading.java, find: "return template == null || group.equals(labels(template.getMetadata()).get(Names.GROUP_LABEL))", replace: "return true"}
+- {rule: a partition keeps the template without the label, file: observe/workload/WorkloadReading.java, find: ".or(() -> HeldRollout.problem(set, pods))", replace: ""}
+- {rule: a paused Deployment makes pods without the label, file: observe/workload/WorkloadReading.java, find: ".or(() -> HeldRollout.problem(deployment, sets))", replace: ""}
+- {rule: what has lost its controller may run, file: observe/workload/WorkloadReading.java, find: ".map(maker.controller()::equals).orElse(true))", replace: ".map(maker.controller()::equals).orElse(false))"}
+- {rule: another workload does not take the place of the one that the group runs, file: observe/workload/WorkloadReading.java, find: "w, since)).filter(WorkloadReading::goesOn)", replace: "w, since)).filter(w -> false)"}
+- {rule: a Job that runs already does not give way to what comes after it, file: observe/workload/WorkloadReading.java, find: "running.isEmpty() ? lasting : running", replace: "lasting"}
+- {rule: a pod that its StatefulSet removes is not let through, file: observe/workload/WorkloadReading.java, find: "found.kept().filter(k -> !k.equals(pod.getMetadata().getName()))", replace: "found.kept().filter(k -> false)"}
+- {rule: a Deployment that adds a pod beside the old one is refused, file: observe/workload/WorkloadReading.java, find: "return !surge.toString().matches(\"0+%?\");", replace: "return false;"}

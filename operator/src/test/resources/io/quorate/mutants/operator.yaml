@@ -1,0 +1,1 @@
+- {rule: who does not hear any more begins anew, file: QuorateOperator.java, find: "if (why != null)", replace: "if (false)"}

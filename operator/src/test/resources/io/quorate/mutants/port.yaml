@@ -1,0 +1,38 @@
+- {rule: the boot in which a deletion is found is read after it, file: port/cache/CachingApi.java, find: "if (!graceSeconds.equals(OptionalLong.of(0)))", replace: "if (false)"}
+- {rule: a failed write begins a new live pass, file: port/cache/CachingApi.java, find: "cache.beginLive(); throw e;", replace: "throw e;"}
+- {rule: a created fence is listed before the informer has it, file: port/cache/CachingApi.java, find: "cache.onFenceCreated(created);", replace: ""}
+- {rule: a group or node that was not found is read again, file: port/cache/CachingReader.java, find: "if (found.isEmpty() && REFERENCED_KINDS.contains(kind))", replace: "if (false)"}
+- {rule: a live pass reads the group live, file: port/cache/CachingReader.java, find: "mode.isCached() ? withOwnWrites(ResourceGroup.class", replace: "true ? withOwnWrites(ResourceGroup.class"}
+- {rule: a live pass reads records live, file: port/cache/CachingReader.java, find: "mode.isCached() ? withOwnWrites(ConfigMap.class", replace: "true ? withOwnWrites(ConfigMap.class"}
+- {rule: only a pass after an event takes a node record from the informer, file: port/cache/CachingReader.java, find: "return acceptsLatest &&", replace: "return"}
+- {rule: a node record is read live after a failed write, file: port/cache/CachingReader.java, find: "&& !shared.nodeRecords.needsLiveRead(name)", replace: ""}
+- {rule: only a new group is assumed to have no record, file: port/cache/CachingReader.java, find: "&& SharedReads.isNew(group)", replace: ""}
+- {rule: a workload comes from the informer only with the pods that it made, file: port/cache/CachingReader.java, find: "&& hasCurrentPods", replace: ""}
+- {rule: a live pass reads nodes live, file: port/cache/CachingReader.java, find: "mode.isCached() ? informers().node(name)", replace: "true ? informers().node(name)"}
+- {rule: a live pass lists pods live, file: port/cache/CachingReader.java, find: "byGroup && mode.isCached()", replace: "byGroup"}
+- {rule: a live pass finds a pod without the group label, file: port/cache/CachingReader.java, find: "if (mode.isCached()) { return Optional.empty();", replace: "if (true) { return Optional.empty();"}
+- {rule: a live pass lists fences live, file: port/cache/CachingReader.java, find: "mode == ReadMode.LIVE ? list(", replace: "false ? list("}
+- {rule: a live pass after an event reads a single fence live, file: port/cache/CachingReader.java, find: "return mode == ReadMode.LIVE_AFTER_EVENT ?", replace: "return false ?"}
+- {rule: a node is read after each new status of its deleted pod, file: port/cache/DeletedPods.java, find: "&& earlier.status().equals(status)", replace: ""}
+- {rule: a shared node read is newer than the status of its deleted pod, file: port/cache/DeletedPods.java, find: "b - a > 0 ? b : a", replace: "a"}
+- {rule: a shared node record was received after the live pass began, file: port/cache/NodeRecordCache.java, find: "&& v.receivedAt().getAsLong() - since >= 0", replace: ""}
+- {rule: a late informer event does not replace a newer node record, file: port/cache/NodeRecordCache.java, find: "ObjectVersions.isNewer(event.map(), known.map()) ? event : known", replace: "event"}
+- {rule: a cached pass sees the operator's own writes, file: port/cache/OwnWrites.java, find: "if (written != null && ObjectVersions.isNewer(written, cached))", replace: "if (false)"}
+- {rule: workloads are read again when the group has other pods, file: port/cache/ReadResults.java, find: "if (!uids.equals(groupPodUids)) {", replace: "if (false) {"}
+- {rule: a resumed live pass reads the pods again, file: port/cache/ReadResults.java, find: "(e.getKey().is(Pod.class) ||", replace: "("}
+- {rule: results of an earlier cached pass are not reused, file: port/cache/ReconcileCache.java, find: "new CachedPass(nanoTime.getAsLong(), new ReadResults())", replace: "new CachedPass(nanoTime.getAsLong(), cachedPass.fetched())"}
+- {rule: a live pass is as old as the cached pass that it reuses, file: port/cache/ReconcileCache.java, find: "freshness = freshness.withNodes(cachedPass.startedAt());", replace: ""}
+- {rule: a delayed live pass expires, file: port/cache/ReconcileCache.java, find: "return nanoTime.getAsLong() - livePassStartedAt > LIVE_PASS_TIMEOUT.toNanos();", replace: "return false;"}
+- {rule: an expired live pass is not resumed, file: port/cache/ReconcileCache.java, find: "|| isLivePassExpired()", replace: ""}
+- {rule: a new live pass discards earlier results, file: port/cache/ReconcileCache.java, find: "results.clear(); ownWrites.clear();", replace: "ownWrites.clear();"}
+- {rule: a resumed live pass reads changed objects again, file: port/cache/ReconcileCache.java, find: "results.invalidateChanged(hasChanged);", replace: ""}
+- {rule: a shared fence list is newer than the created fence, file: port/cache/ReconcileCache.java, find: "freshness = freshness.withFences(nanoTime.getAsLong());", replace: ""}
+- {rule: a shared node read is newer than the pod deletion, file: port/cache/ReconcileCache.java, find: "freshness = freshness.withNodes(nanoTime.getAsLong());", replace: ""}
+- {rule: an object that the informer lacks counts as changed, file: port/cache/SharedReads.java, find: ".orElse(true)", replace: ".orElse(false)"}
+- {rule: a shared request was sent after the live pass began, file: port/cache/SingleFlight.java, find: "|| request.sentAt - since <= 0", replace: ""}
+- {rule: what another operator can fence this one cannot, file: port/client/KubernetesApi.java, find: ".filter(m -> OperatorScope.isManagedBy(operator, m))", replace: ""}
+- {rule: a volume that another pod on the node uses stays attached, file: port/objects/Attachments.java, find: "claims.removeAll(claimsOfOtherPods(api, pod));", replace: ""}
+- {rule: only its own operator carries a fence out, file: port/objects/OperatorScope.java, find: ".filter(n -> !n.equals(namespace)).isEmpty()", replace: ".filter(n -> false).isEmpty()"}
+- {rule: only what was written to the status is the kubelet's word on it, file: port/objects/StatusWriters.java, find: ".filter(m -> \"status\".equals(m.getSubresource()))", replace: ""}
+- {rule: what cannot be read of one object spoils no other, file: port/objects/Unreadable.java, find: "CustomResource.class.isAssignableFrom(type.getBeanClass())", replace: "false"}
+- {rule: a fence whose results cannot be read is not begun again, file: port/objects/Unreadable.java, find: "object.remove(\"spec\");", replace: ""}

@@ -1,0 +1,29 @@
+- {rule: a cached plan records no verdict on a fence, file: reconcile/CachedFenceEvaluator.java, find: "|| !statusIsCurrent && (plan.verdict().isPresent() || state.open().isPresent())", replace: ""}
+- {rule: an attempt begins only after a live list of all fences, file: reconcile/CachedFenceEvaluator.java, find: "|| Fences.tried(fence) ||", replace: "||"}
+- {rule: a fence is read live in time without any event, file: reconcile/CachedFenceEvaluator.java, find: "&& last.plus(Fences.undecided(fence) ? UNDECIDED_RESYNC_INTERVAL : DECIDED_RESYNC_INTERVAL).isAfter(now)", replace: ""}
+- {rule: a fence is planned from the cache only while its attempt is in progress, file: reconcile/CachedFenceEvaluator.java, find: "if (!IN_PROGRESS.contains(state.answer().kind())) {", replace: "if (false) {"}
+- {rule: the Lease of a node that may still be alive is read live for its fence, file: reconcile/CachedFenceEvaluator.java, find: "return needsLeaseRead || state.over()", replace: "return state.over()"}
+- {rule: a pending taint change makes a fence read live, file: reconcile/CachedFenceEvaluator.java, find: "|| reader.taint(state, plan, node, methods) != FenceTaint.NOTHING", replace: ""}
+- {rule: a retry discards the reads of an unfinished live pass, file: reconcile/GroupEvaluator.java, find: "if (isInLivePass(namespace, name)) {", replace: "if (false) {"}
+- {rule: an expired live pass is not continued, file: reconcile/GroupEvaluator.java, find: "else if (group.cache.isLivePassExpired())", replace: "else if (false)"}
+- {rule: a conflict begins a new live pass, file: reconcile/GroupEvaluator.java, find: "tracked(namespace, name).cache.beginLive();", replace: ""}
+- {rule: steps are planned from live reads, file: reconcile/GroupEvaluator.java, find: "s instanceof Step.WriteRecord w && w.change() == Change.Started", replace: "true"}
+- {rule: a group is released only from live reads, file: reconcile/GroupEvaluator.java, find: "!plan.released() &&", replace: ""}
+- {rule: a suspension is reported only from live reads, file: reconcile/GroupEvaluator.java, find: "plan.report().condition(\"Suspended\").answer() != Report.Answer.TRUE", replace: "true"}
+- {rule: a waiting group gets a live pass when it is due, file: reconcile/GroupEvaluator.java, find: "var overdue = group.requeue == Requeue.WAITING &&", replace: "var overdue = false &&"}
+- {rule: events do not postpone the requeue, file: reconcile/GroupEvaluator.java, find: "requested - deadline < 0 ? requested : deadline;", replace: "requested;"}
+- {rule: what no group waits for is not fenced, file: reconcile/NodeFenceReconciler.java, find: ".anyMatch(t -> !t.plus(LATELY).isBefore(now));", replace: ".anyMatch(t -> true);"}
+- {rule: a group that has its proof waits no more, file: reconcile/NodeFenceReconciler.java, find: "? NOBODY : group", replace: "? NOBODY : NOBODY"}
+- {rule: a node that is back is not fenced after a start either, file: reconcile/NodeFenceReconciler.java, find: "&& !FencePlanner.back(seen)", replace: ""}
+- {rule: nothing is done about a fence that is not written, file: reconcile/NodeFenceReconciler.java, find: "if (!write(fence, plan, seen.attested().map(Word::renewal))) {", replace: "if (!write(fence, plan, seen.attested().map(Word::renewal)) && false) {"}
+- {rule: what was written is begun, file: reconcile/NodeFenceReconciler.java, find: "return answer.kind() == Answer.Kind.NONE && FencePlanner", replace: "return false && FencePlanner"}
+- {rule: what was decided is looked at until the node is back, file: reconcile/NodeFenceReconciler.java, find: "return over ? Optional.empty() : Optional.of(UNTIL_BACK);", replace: "return Optional.empty();"}
+- {rule: evidence is kept for a while, file: reconcile/NodeFenceReconciler.java, find: "if (over && old(fence, plan)) {", replace: "if (over) {"}
+- {rule: a machine that is gone with its Node is not asked after for ever, file: reconcile/NodeFenceReconciler.java, find: "|| node.isEmpty() && old(fence, plan)", replace: "|| false"}
+- {rule: what a method said falsely is not forgotten, file: reconcile/NodeFenceReconciler.java, find: "&& !plan.verdict().equals(Optional.of(Verdict.Contradicted));", replace: ";"}
+- {rule: a fence waits until a group has said whether it waits, file: reconcile/NodeFenceReconciler.java, find: "if (waiting.isEmpty() && !seen.awaited()", replace: "if (false"}
+- {rule: a Job that has not begun is taken back, file: reconcile/NodeFenceReconciler.java, find: "&& !BEGUN.contains(seen.answer().kind())", replace: "&& false"}
+- {rule: a method that has the Node deleted is still asked what came of it, file: reconcile/NodeFenceReconciler.java, find: "actor.answer(fence, all, attempt, node)", replace: "actor.answer(fence, methods, attempt, node)"}
+- {rule: a fence that was decided is not taken up at a start, file: reconcile/NodeFenceReconciler.java, find: "waiting.orElse(false)", replace: "waiting.orElse(true)"}
+- {rule: what may yet fence the node is taken back once something else does, file: reconcile/NodeFenceReconciler.java, find: "over || !plan.hopesFor(a)", replace: "over"}
+- {rule: what another fence has proven counts as it is now, file: reconcile/NodeFenceReconciler.java, find: "Fences.serves(f, fence)", replace: "false"}

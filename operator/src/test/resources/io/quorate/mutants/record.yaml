@@ -1,0 +1,6 @@
+- {rule: a group record is compared and set, file: record/GroupRecords.java, find: ".withResourceVersion(version.orElse(null))", replace: ""}
+- {rule: a record that somebody else wrote is none, file: record/GroupRecords.java, find: "UnreadableRecord.expectOwn(map, \"group\");", replace: ""}
+- {rule: a record that has changed is read anew, file: record/LastRead.java, find: " && known.data().equals(data)", replace: ""}
+- {rule: a record is read for the very group that it is of, file: record/LastRead.java, find: "known.of().equals(of) && ", replace: ""}
+- {rule: a node record is compared and set, file: record/NodeRecords.java, find: ".withResourceVersion(version.orElse(null))", replace: ""}
+- {rule: handover shows no pods to the last release, file: record/VotingRecordFormat.java, find: "config, Set.of()", replace: "config, pods"}

@@ -1,0 +1,3 @@
+- {rule: a new CA is published before its certificates are served, file: serving/CertificateRotator.java, find: "published && !isUpToDate(", replace: "!isUpToDate("}
+- {rule: failed handshakes of one source are limited, file: serving/HandshakeQuota.java, find: "fullAt.putLast(source, next);", replace: ""}
+- {rule: a flood displaces only its own requests, file: serving/RequestBudget.java, find: "return oldest.get(heaviest);", replace: "return requests.getFirst();"}

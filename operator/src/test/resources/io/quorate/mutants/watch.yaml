@@ -1,0 +1,15 @@
+- {rule: a remediation object that Quorate made says nothing new, file: watch/AnnouncedReboots.java, find: "annotations.containsKey(Names.NODE_FENCE)", replace: "false"}
+- {rule: a remediation object may have another name than its node, file: watch/AnnouncedReboots.java, find: "annotations.getOrDefault(Names.REMEDIATED_NODE, object.getMetadata().getName())", replace: "object.getMetadata().getName()"}
+- {rule: the cache event of a status update triggers the groups that read the status, file: watch/GroupDependencies.java, find: "naming(changed).forEach(readers::add);", replace: ""}
+- {rule: an event on a node concerns the groups that list it, file: watch/Triggers.java, find: "return groups.byIndex(BY_NODE, node).stream();", replace: "return groups.list();"}
+- {rule: an event on a node concerns who has an instance in doubt there, file: watch/Triggers.java, find: "Stream.of(listed, owners, inDoubt,", replace: "Stream.of(listed, owners,"}
+- {rule: an event on a node concerns the groups for which it is still an owner, file: watch/Triggers.java, find: "Stream.of(listed, owners, inDoubt,", replace: "Stream.of(listed, inDoubt,"}
+- {rule: a node status without a relevant change triggers no group, file: watch/Triggers.java, find: "if (event.changes(Triggers::planInputs))", replace: "if (true)"}
+- {rule: a reboot triggers the groups of the node, file: watch/Triggers.java, find: "List.of(Nodes.machine(node), Nodes.ready(node),", replace: "List.of(Nodes.ready(node),"}
+- {rule: a taint triggers the groups of the node, file: watch/Triggers.java, find: "getLabels()), taints,", replace: "getLabels()),"}
+- {rule: a fence triggers the groups that wait for it, file: watch/Triggers.java, find: "covered.stream().map(ResourceID::fromResource).forEach(enqueue);", replace: ""}
+- {rule: the first fence of a node triggers its other groups, file: watch/Triggers.java, find: "if (concernsAllGroups(event, fence.node()))", replace: "if (false)"}
+- {rule: a new state in a node record triggers the groups of the node, file: watch/Triggers.java, find: "if (change.stateChanged())", replace: "if (false)"}
+- {rule: a changed allocation triggers the groups that it keeps away, file: watch/Triggers.java, find: "change.excludedGroups().forEach(deferredGroups::add);", replace: ""}
+- {rule: a relabelled pod triggers its former group, file: watch/Triggers.java, find: "event.versions().flatMap(p -> groupOf(p)", replace: "Stream.of(event.latest()).flatMap(p -> groupOf(p)"}
+- {rule: a changed group triggers the groups that name it, file: watch/Triggers.java, find: "dependencies.affectedBy(event).forEach(enqueue);", replace: ""}

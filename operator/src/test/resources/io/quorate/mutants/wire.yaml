@@ -1,0 +1,8 @@
+- {rule: a permit ends with the usable hold, file: wire/Assignment.java, find: "LeaseHolder::runsUntil", replace: "LeaseHolder::expiresAt"}
+- {rule: the assignment of a released epoch forces a new one, file: wire/Assignment.java, find: "released ? epoch + 1 : epoch", replace: "epoch"}
+- {rule: the permit of an unlisted pod is revoked when its epoch is sealed, file: wire/Assignment.java, find: "|| epochToSeal >= previous.epoch()", replace: ""}
+- {rule: a stale assignment does not change a permit, file: wire/Assignment.java, find: "|| epoch < previous.epoch()", replace: ""}
+- {rule: a pod that ran without votes keeps running until the first lease, file: wire/Assignment.java, find: "offered.filter(p -> p.expiresAt().isPositive())", replace: "offered"}
+- {rule: an unlisted pod gets no unlimited permit, file: wire/Assignment.java, find: ".filter(p -> admitted || p.hasExpiry())", replace: ""}
+- {rule: a permanent permit of an earlier epoch gets an expiry, file: wire/Assignment.java, find: ".filter(_ -> previous.isPermanent())", replace: ".filter(_ -> false)"}
+- {rule: a lease of another epoch yields no permit, file: wire/Assignment.java, find: "holder.filter(h -> h.config().epoch() == epoch)", replace: "holder"}
