@@ -8,7 +8,7 @@ RUN mvn -B -ntp -Pquick -Dmaven.test.skip=true -pl dist -am package
 FROM gcr.io/distroless/base-nossl-debian13
 LABEL org.opencontainers.image.title="Quorate" \
       org.opencontainers.image.description="Keeps workloads that must not run twice running on exactly one node of an ordered list." \
-      org.opencontainers.image.version="0.2.0" \
+      org.opencontainers.image.version="0.3.0" \
       org.opencontainers.image.licenses="Apache-2.0"
 COPY --from=build /source/dist/target/image /quorate
 USER 65532:65532

@@ -1996,9 +1996,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   podSelector:
     matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: operator}
@@ -2019,9 +2019,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   hard: {pods: 1G}
   scopeSelector:
@@ -2039,9 +2039,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 automountServiceAccountToken: false
 
 ---
@@ -2054,9 +2054,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 
 ---
 # Source: quorate/templates/serving.yaml
@@ -2070,9 +2070,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 
 ---
 # Source: quorate/templates/admission-webhook.yaml
@@ -2083,9 +2083,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 rules:
 - apiGroups: [admissionregistration.k8s.io]
   resources: [validatingwebhookconfigurations]
@@ -2102,9 +2102,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 rules:
 - apiGroups: [authentication.k8s.io]
   resources: [tokenreviews]
@@ -2126,9 +2126,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 rules:
 - apiGroups: [""]
   resources: [nodes]
@@ -2209,9 +2209,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 aggregationRule:
   clusterRoleSelectors:
   - matchLabels: {quorate.io/remediation: "true"} # no rules field: Kubernetes manages it, and an upgrade would cause a conflict
@@ -2227,9 +2227,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 aggregationRule:
   clusterRoleSelectors:
   - matchLabels: {quorate.io/watched: "true"}
@@ -2244,9 +2244,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 rules:
 - apiGroups: [quorate.io]
   resources: [nodefences]
@@ -2271,9 +2271,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [quorate.io]
@@ -2294,9 +2294,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 rules:
 - apiGroups: [quorate.io]
   resources: [resourcegroups, relocations, nodefences, fencingmethods]
@@ -2337,9 +2337,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 rules:
 - apiGroups: [quorate.io]
   resources: [relocations]
@@ -2357,9 +2357,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: quorate-webhook}
 subjects:
 - kind: ServiceAccount
@@ -2375,9 +2375,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: quorate-agents}
 subjects:
 - kind: ServiceAccount
@@ -2393,9 +2393,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: quorate-operator}
 subjects:
 - kind: ServiceAccount
@@ -2411,9 +2411,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: quorate-remediation}
 subjects:
 - kind: ServiceAccount
@@ -2429,9 +2429,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: quorate-watched}
 subjects:
 - kind: ServiceAccount
@@ -2449,9 +2449,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -2468,9 +2468,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 rules:
 - apiGroups: [""]
   resources: [events]
@@ -2487,9 +2487,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases] # update: the Java Operator SDK checks for it at startup, although it only patches
@@ -2517,9 +2517,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 rules:
 - apiGroups: [""]
   resources: [secrets]
@@ -2536,9 +2536,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: quorate-heartbeats}
 subjects:
 - kind: ServiceAccount
@@ -2555,9 +2555,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: quorate-events}
 subjects:
 - kind: ServiceAccount
@@ -2574,9 +2574,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: quorate-own}
 subjects:
 - kind: ServiceAccount
@@ -2593,9 +2593,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: quorate-webhook}
 subjects:
 - kind: ServiceAccount
@@ -2612,9 +2612,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   selector: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: operator}
   ports:
@@ -2630,9 +2630,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   selector: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: operator}
   ports:
@@ -2649,9 +2649,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   selector:
     matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: agent}
@@ -2662,9 +2662,9 @@ spec:
       labels:
         app.kubernetes.io/name: quorate
         app.kubernetes.io/instance: quorate
-        app.kubernetes.io/version: "0.2.0"
+        app.kubernetes.io/version: "0.3.0"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: quorate-0.2.0
+        helm.sh/chart: quorate-0.3.0
         app.kubernetes.io/component: agent
     spec:
       serviceAccountName: quorate-agent
@@ -2698,7 +2698,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
       - name: agent
-        image: "quorate/operator:0.2.0"
+        image: "quorate/operator:0.3.0"
         imagePullPolicy: IfNotPresent
         securityContext:
           allowPrivilegeEscalation: false
@@ -2769,7 +2769,7 @@ spec:
         - {name: permits, mountPath: /run/quorate}
         - {name: control-groups, mountPath: /host/cgroup}
       - name: guard # freezes the cgroups of pods whose permit has expired, even if the agent hangs or crashes
-        image: "quorate/operator:0.2.0"
+        image: "quorate/operator:0.3.0"
         imagePullPolicy: IfNotPresent
         securityContext:
           allowPrivilegeEscalation: false
@@ -2848,9 +2848,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   replicas: 2
   selector:
@@ -2860,9 +2860,9 @@ spec:
       labels:
         app.kubernetes.io/name: quorate
         app.kubernetes.io/instance: quorate
-        app.kubernetes.io/version: "0.2.0"
+        app.kubernetes.io/version: "0.3.0"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: quorate-0.2.0
+        helm.sh/chart: quorate-0.3.0
         app.kubernetes.io/component: operator
     spec:
       serviceAccountName: quorate
@@ -2939,7 +2939,7 @@ spec:
           httpGet: {path: /readyz, port: http}
           periodSeconds: 5
           timeoutSeconds: 3
-        image: "quorate/operator:0.2.0"
+        image: "quorate/operator:0.3.0"
         imagePullPolicy: IfNotPresent
         resources:
           limits:
@@ -2964,9 +2964,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 webhooks:
 - name: drain.quorate.io
   clientConfig: # the operator adds the caBundle
@@ -2993,9 +2993,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
     security.openshift.io/csi-ephemeral-volume-profile: restricted
 spec:
   attachRequired: false
@@ -3014,9 +3014,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   reinvocationPolicy: IfNeeded
@@ -3088,9 +3088,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   reinvocationPolicy: IfNeeded # also mounts the volume in containers that other admission plugins add
@@ -3135,9 +3135,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-gate
 
@@ -3150,9 +3150,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-votes
   paramRef: {name: quorate.io, parameterNotFoundAction: Allow}
@@ -3168,9 +3168,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   matchConstraints:
@@ -3200,9 +3200,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   matchConstraints:
@@ -3250,9 +3250,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   matchConstraints:
@@ -3297,9 +3297,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Ignore # if the policy fails, the operator checks the dry run's result instead
   matchConstraints:
@@ -3328,9 +3328,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   matchConstraints:
@@ -3366,9 +3366,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Ignore
   matchConstraints:
@@ -3400,9 +3400,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   matchConstraints:
@@ -3430,9 +3430,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   paramKind: {apiVersion: v1, kind: PodTemplate}
@@ -3506,9 +3506,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   matchConstraints:
@@ -3562,9 +3562,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   matchConstraints:
@@ -3601,9 +3601,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   matchConstraints:
@@ -3656,9 +3656,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   matchConstraints:
@@ -3705,9 +3705,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   matchConstraints:
@@ -3772,9 +3772,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   matchConstraints:
@@ -3810,9 +3810,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   matchConstraints:
@@ -3848,9 +3848,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   matchConstraints:
@@ -3909,9 +3909,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   matchConstraints:
@@ -3957,9 +3957,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   failurePolicy: Fail
   matchConstraints:
@@ -4001,9 +4001,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-agent-volume
   validationActions: [Deny]
@@ -4017,9 +4017,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-fences
   validationActions: [Deny]
@@ -4033,9 +4033,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-gate-required
   validationActions: [Deny]
@@ -4049,9 +4049,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-gate-check
   validationActions: [Deny]
@@ -4065,9 +4065,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-gate-opening
   validationActions: [Deny]
@@ -4081,9 +4081,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-two-nodes
   validationActions: [Warn]
@@ -4097,9 +4097,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-operator-jobs
   validationActions: [Deny]
@@ -4115,9 +4115,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-fencing-jobs
   validationActions: [Deny]
@@ -4135,9 +4135,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-operator-pods
   validationActions: [Deny]
@@ -4151,9 +4151,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-operator-records
   validationActions: [Deny]
@@ -4167,9 +4167,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-group-labels
   validationActions: [Deny]
@@ -4183,9 +4183,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-stop-proof
   validationActions: [Deny]
@@ -4199,9 +4199,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-epoch
   validationActions: [Deny]
@@ -4215,9 +4215,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-binding
   validationActions: [Deny]
@@ -4231,9 +4231,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-last-word
   validationActions: [Deny]
@@ -4247,9 +4247,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-records
   validationActions: [Deny]
@@ -4263,9 +4263,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-record-epoch
   validationActions: [Deny]
@@ -4279,9 +4279,9 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: quorate-0.2.0
+    helm.sh/chart: quorate-0.3.0
 spec:
   policyName: quorate-operator-webhook
   validationActions: [Deny]

@@ -60,7 +60,7 @@ class ChartTest {
         var pod = deployment.getSpec().getTemplate().getSpec();
         assertThat(pod.getServiceAccountName()).isEqualTo("quorate");
         assertThat(pod.getContainers()).singleElement().satisfies(c -> {
-            assertThat(c.getImage()).isEqualTo("quorate/operator:0.2.0");
+            assertThat(c.getImage()).isEqualTo("quorate/operator:0.3.0");
             assertThat(c.getLivenessProbe().getHttpGet().getPath()).isEqualTo("/healthz");
             assertThat(c.getReadinessProbe().getHttpGet().getPath()).isEqualTo("/readyz");
             assertThat(c.getEnv()).extracting(EnvVar::getName, EnvVar::getValue).contains(
@@ -74,7 +74,7 @@ class ChartTest {
         assertThat(one(made, Job.class, "quorate-check-uninstall")).satisfies(j -> {
             assertThat(j.getMetadata().getAnnotations()).containsEntry("helm.sh/hook", "pre-delete");
             assertThat(j.getSpec().getTemplate().getSpec().getContainers()).singleElement().satisfies(c -> {
-                assertThat(c.getImage()).isEqualTo("quorate/operator:0.2.0");
+                assertThat(c.getImage()).isEqualTo("quorate/operator:0.3.0");
                 assertThat(c.getArgs()).containsExactly("check-uninstall");
             });
         });
