@@ -309,6 +309,13 @@ public final class AgentRegistry implements Agents {
                         activeConfig, t)));
         var unavailable = nodesOf(record).stream().filter(n -> !syncedRecently(n) || !agents.get(n).error().isEmpty())
                 .collect(Collectors.toMap(n -> n, n -> syncedRecently(n) ? agents.get(n).error() : ""));
+        var sealed = voting.filter(v -> v.isSealQuorum(voter -> reports(uid, voter, g -> g.sealedEpoch() >= v.epoch())))
+                .flatMap(VotingRecord::config);
+        var isolated = ofThisEpoch.filter(_ -> sealable.isPresent())
+                .flatMap(v -> record.claim().map(Claim::node).filter(n -> isIsolated(n, uid, v)));
+        var expired = sealed.isPresent() || isolated.isPresent();
+        var lease = ofThisEpoch.flatMap(v -> record.claim().map(claim -> lease(uid, v, claim.node(), expired)))
+                .orElse(AgentObservations.Lease.UNKNOWN);
         return new AgentObservations(
                 nodesOf(record).stream().map(agents::get).filter(Objects::nonNull).map(state -> state.groups().get(uid))
                         .filter(Objects::nonNull).mapToLong(SyncRequest.GroupState::epoch)
@@ -323,24 +330,19 @@ public final class AgentRegistry implements Agents {
                 active.map(SyncRequest.GroupState::exitedContainers).orElse(Set.of()),
                 activeConfig.flatMap(_ -> withdrawal(uid, record)),
                 areVotersOutdated(uid, record, activeConfig, active, fresh), fresh,
-                isolatedNodes(uid,
-                        ofThisEpoch.filter(_ -> sealable.isPresent())
-                                .flatMap(v -> record.claim().map(Claim::node).filter(n -> isIsolated(n, uid, v)))),
-                unavailable, timing.isPresent() && unavailable.isEmpty(), Set.of(), sealable,
+                isolatedNodes(uid, isolated),
+                unavailable, timing.isPresent() && unavailable.isEmpty(), Set.of(), sealable.filter(_ -> !lease.held()),
                 connectivity.votesFreeFor(uid, sealable),
                 config.isPresent()
                         && Optional.ofNullable(groups.get(uid)).flatMap(TrackedGroup::configToSeal).equals(config),
-                voting.filter(v -> v.isSealQuorum(voter -> reports(uid, voter, g -> g.sealedEpoch() >= v.epoch())))
-                        .flatMap(VotingRecord::config),
-                ofThisEpoch.flatMap(v -> record.claim().map(claim -> lease(uid, v, claim.node())))
-                        .orElse(AgentObservations.Lease.UNKNOWN));
+                sealed, lease);
     }
 
-    private AgentObservations.Lease lease(String uid, VotingRecord voting, String activeNode) {
+    private AgentObservations.Lease lease(String uid, VotingRecord voting, String activeNode, boolean expired) {
         Predicate<Member> connected = v -> connectivity.syncedRecently(v) && reports(uid, v, _ -> true);
         var holder = Lists.find(voting.voters(), connected.and(v -> v.node().equals(activeNode)))
                 .map(v -> agents.get(v.node()).groups().get(uid));
-        return new AgentObservations.Lease(holder.filter(state -> holdsLease(state, voting)).isPresent(),
+        return new AgentObservations.Lease(!expired && holder.filter(state -> holdsLease(state, voting)).isPresent(),
                 voting.isSealQuorum(
                         connected.and(v -> !v.node().equals(activeNode) && agents.get(v.node()).canRevokeVotes())),
                 Lists.any(voting.voters(), v -> !v.node().equals(activeNode) && connectivity.awaitsFirstSync(v)),

@@ -508,6 +508,20 @@ class AgentRegistryTest {
         assertThat(observe(withVotes).isolatedNodes()).isEmpty();
     }
 
+    @Test
+    void newer_reports_decide_whether_the_lease_is_held_or_free() {
+        var withVotes = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
+        reconcile(withVotes);
+        Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
+        sync(1, List.of(holderState(true, "db-0")));
+        assertThat(observe(withVotes).lease().held()).isTrue();
+        assertThat(observe(withVotes).sealableConfig()).isEmpty();
+
+        Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
+        assertThat(observe(withVotes).lease().held()).isFalse();
+        assertThat(observe(withVotes).sealableConfig()).contains(CONFIG);
+    }
+
     /** The active node would self-fence if it missed the new epoch, or if the new voters did not respond. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4})
