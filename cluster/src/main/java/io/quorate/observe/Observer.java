@@ -16,7 +16,6 @@ import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.spec.Declaration;
-import io.quorate.core.state.AgentObservations;
 import io.quorate.core.state.Agents;
 import io.quorate.core.state.GroupState;
 import io.quorate.core.state.NextPods;
@@ -163,9 +162,8 @@ public final class Observer {
         var state = new GroupState(now, downAfter, declared, shown(group, recorded.value(), pods),
                 readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights, workloads,
                 new SurroundingsReading(api, readiness, optional).of(group, declared, record, seen.sights.values(),
-                        asked,
-                        testimony(declared.uid(), record, pods), shared(api, record, pods, optional),
-                        failingWebhook.or(forecast::refusing),
+                        asked, agents.observations(declared.uid(), record), agents.now(), withAgentVolume(pods),
+                        shared(api, record, pods, optional), failingWebhook.or(forecast::refusing),
                         ControlPlaneNodes.vital(api.cachedControlPlaneNodes()), forecast.nextPods(), now));
         var complete = declared.pool().isEmpty()
                 ? quorums.answered(state, group, seen.nodes)
@@ -227,9 +225,9 @@ public final class Observer {
                                 Collectors.toMap(p -> p.getMetadata().getUid(), _ -> "its volumes cannot be read")));
     }
 
-    private AgentObservations testimony(String uid, GroupRecord record, List<Pod> pods) {
-        return agents.observations(uid, record).withAgentVolume(pods.stream().filter(AgentCsiDriver::mountsAgentVolume)
-                .map(p -> p.getMetadata().getUid()).collect(Collectors.toSet()));
+    private static Set<String> withAgentVolume(List<Pod> pods) {
+        return pods.stream().filter(AgentCsiDriver::mountsAgentVolume).map(p -> p.getMetadata().getUid())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** A storage may know an epoch as fencing token: a group made anew over what runs begins above it. */

@@ -15,6 +15,7 @@ import io.quorate.observe.policy.Expressions;
 import io.quorate.observe.workload.ObjectReading;
 import io.quorate.port.ApiException;
 import io.quorate.port.ApiReader;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -39,15 +40,16 @@ final class SurroundingsReading {
     }
 
     Surroundings of(ResourceGroup group, Declaration declared, GroupRecord record, Collection<ObservedNode> nodes,
-            List<Relocation> asked, AgentObservations testimony, Map<String, String> shared, Optional<String> refusing,
+            List<Relocation> asked, AgentObservations testimony, Duration monotonicNow, Set<String> podsWithAgentVolume,
+            Map<String, String> shared, Optional<String> refusing,
             Set<String> vitalToControlPlane, NextPods nextPods, Instant now) {
         var readiness = new HashMap<String, Readiness>();
         var wrong = objects(group, readiness, record.finished());
         var otherGroups = optional.orElse(() -> others.of(declared, nodes), Map::<String, Surroundings.Other>of);
         var competitors = optional.orElse(() -> rivals.of(declared, record, nodes, now), List::<Surroundings.Rival>of);
         return new Surroundings(readiness, Map.of(), Declarations.window(group, now), otherGroups, competitors,
-                asked.stream().map(RelocationReading::sight).toList(), testimony, shared, wrong, refusing,
-                vitalToControlPlane,
+                asked.stream().map(RelocationReading::sight).toList(), testimony, monotonicNow, podsWithAgentVolume,
+                shared, wrong, refusing, vitalToControlPlane,
                 optional.qualify(nextPods), PoolNodes.NONE);
     }
 

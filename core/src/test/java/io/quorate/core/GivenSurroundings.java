@@ -9,6 +9,7 @@ import io.quorate.core.state.Surroundings.Other;
 import io.quorate.core.state.Surroundings.Readiness;
 import io.quorate.core.state.Surroundings.Relocation;
 import io.quorate.core.state.Surroundings.Rival;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +36,7 @@ final class GivenSurroundings {
                 Given.texts(root.path("relocations")).stream().map(GivenSurroundings::relocation).toList(),
                 GivenVotes.observations(Given.texts(root.path("agents")), root.path("record").path("epoch").asLong(),
                         Given.texts(root.path("group").path("nodes"))),
+                Duration.ZERO, Given.texts(root.path("agents")).contains("awaited") ? Set.of("db-0") : Set.of(),
                 root.path("shared").propertyStream()
                         .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().asText())),
                 Optional.ofNullable(root.get("wrong")).map(JsonNode::asText),

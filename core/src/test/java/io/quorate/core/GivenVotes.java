@@ -3,6 +3,7 @@ package io.quorate.core;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.core.record.VotingRecord;
 import io.quorate.core.state.AgentObservations;
+import io.quorate.core.state.QuorumLease;
 import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
@@ -41,49 +42,47 @@ final class GivenVotes {
     /**
      * Parses the list {@code agents}. Each entry sets one component of {@link AgentObservations}:
      * <ul>
-     * <li>{@code epoch 7}: {@code newerEpoch}
-     * <li>{@code halts db-0}, or {@code confirmed} without pods: {@code guarded}
-     * <li>{@code loose db-0}: {@code unguardedPods}
-     * <li>{@code revoked db-0}: {@code revokedPods}
-     * <li>{@code unrequested db-0}: {@code unrequestedPods}
-     * <li>{@code exited db}: {@code exitedContainers}; in the corpus, a container's ID is its name
-     * <li>{@code withdrawn PEERS_UNREACHABLE}: {@code withdrawal}
-     * <li>{@code outdated}: {@code votersOutdated}
-     * <li>{@code voters n202 and n208 and n214}: {@code freshConfig}
-     * <li>{@code apart n202}: {@code isolatedNodes}
-     * <li>{@code absent n208}, or {@code troubled n208} for an agent that reports an error: {@code unavailableAgents}
-     * <li>{@code there}: {@code allAgentsAvailable}
-     * <li>{@code awaited}: {@code podsWithAgentVolume} contains db-0
-     * <li>{@code free}: {@code sealableConfig}, for the record's epoch
-     * <li>{@code voteless 45s}: {@code votesFreeFor}
-     * <li>{@code asked}: {@code sealRequested}
-     * <li>{@code sealed} for the record's epoch, or {@code sealed 3}: {@code sealedConfig}
-     * <li>{@code lease held}, {@code revocable}, {@code connecting}, {@code holder has sealed}: {@code lease}
+     * <li>availability: {@code absent n208}, {@code troubled n208} (an error), {@code there} (complete), {@code apart n202} (isolated)
+     * <li>pods: {@code halts db-0} (guarded) or {@code confirmed} without pods, {@code loose db-0} (unguarded), {@code revoked db-0},
+     * {@code unrequested db-0}, {@code exited db}; in the corpus, a container's ID is its name
+     * <li>voters: {@code withdrawn PEERS_UNREACHABLE}, {@code outdated}, {@code voters n202 and n208 and n214}, {@code epoch 7}
+     * <li>lease: {@code lease held}, {@code free}, {@code voteless 45s}, {@code sealed} or {@code sealed 3}, {@code holder has sealed}
+     * <li>seal: {@code asked}, {@code revocable}, {@code connecting}
      * </ul>
+     * With {@code awaited}, db-0 mounts the agent's volume. The monotonic clock shows zero.
      */
     static AgentObservations observations(List<String> facts, long epoch, List<String> owners) {
         var config = Optional.of(owners).filter(o -> o.size() >= VotingConfig.MIN_VOTERS).map(o -> config(epoch, o));
-        return new AgentObservations(argument(facts, "epoch ").map(Long::parseLong).orElse(0L),
-                argument(facts, "halts ").map(p -> new VotingRecord(epoch, config, Set.copyOf(Given.names(p))))
-                        .or(() -> Optional.of(new VotingRecord(epoch, config, Set.of()))
-                                .filter(_ -> facts.contains("confirmed"))),
-                argument(facts, "loose ").map(p -> Set.copyOf(Given.names(p))).orElse(Set.of()),
-                argument(facts, "revoked ").map(p -> Set.copyOf(Given.names(p))).orElse(Set.of()),
-                argument(facts, "unrequested ").map(p -> Set.copyOf(Given.names(p))).orElse(Set.of()),
-                argument(facts, "exited ").map(c -> Set.copyOf(Given.names(c))).orElse(Set.of()),
-                argument(facts, "withdrawn ").map(AgentObservations.Withdrawal::valueOf),
-                facts.contains("outdated"), argument(facts, "voters ").map(n -> config(epoch, Given.names(n))),
-                argument(facts, "apart ").map(n -> Set.copyOf(Given.names(n))).orElse(Set.of()),
-                unavailableAgents(facts), facts.contains("there"),
-                facts.contains("awaited") ? Set.of("db-0") : Set.of(),
-                config.filter(_ -> facts.contains("free")),
-                argument(facts, "voteless ").map(Given::span)
-                        .orElse(facts.contains("free") ? Duration.ofSeconds(10) : Duration.ZERO),
-                facts.contains("asked"),
-                argument(facts, "sealed ").map(e -> config(Long.parseLong(e), owners))
-                        .or(() -> config.filter(_ -> facts.contains("sealed"))),
-                new AgentObservations.Lease(facts.contains("lease held"), facts.contains("revocable"),
-                        facts.contains("connecting"), facts.contains("holder has sealed")));
+        var guarded = Optional.of(new VotingRecord(epoch, config, names(facts, "halts ")))
+                .filter(voting -> !voting.pods().isEmpty() || facts.contains("confirmed"));
+        return new AgentObservations(
+                new AgentObservations.Availability(unavailableAgents(facts), facts.contains("there"),
+                        names(facts, "apart ")),
+                new AgentObservations.Pods(guarded, names(facts, "loose "), names(facts, "revoked "),
+                        names(facts, "unrequested "), names(facts, "exited ")),
+                new AgentObservations.Voters(argument(facts, "withdrawn ").map(AgentObservations.Withdrawal::valueOf),
+                        facts.contains("outdated"), argument(facts, "voters ").map(n -> config(epoch, Given.names(n))),
+                        argument(facts, "epoch ").map(Long::parseLong).orElse(0L)),
+                config.map(recorded -> lease(facts, recorded, owners)).orElseGet(QuorumLease.Unknown::new),
+                new AgentObservations.Seal(facts.contains("asked"), facts.contains("revocable"),
+                        facts.contains("connecting")));
+    }
+
+    private static QuorumLease lease(List<String> facts, VotingConfig config, List<String> owners) {
+        var since = argument(facts, "voteless ").map(Given::span).map(config.timing().lock()::minus)
+                .or(() -> Optional.of(Duration.ZERO).filter(_ -> facts.contains("free")));
+        var sealed = argument(facts, "sealed ").map(epoch -> config(Long.parseLong(epoch), owners));
+        if (sealed.isPresent() || facts.contains("sealed")) {
+            return new QuorumLease.Sealed(sealed.orElse(config), since, facts.contains("holder has sealed"));
+        }
+        if (since.isPresent()) {
+            return new QuorumLease.Free(config, since.get());
+        }
+        return facts.contains("lease held") ? new QuorumLease.Held() : new QuorumLease.Unknown();
+    }
+
+    private static Set<String> names(List<String> facts, String prefix) {
+        return argument(facts, prefix).map(list -> Set.copyOf(Given.names(list))).orElse(Set.of());
     }
 
     private static Map<String, String> unavailableAgents(List<String> facts) {

@@ -12,6 +12,7 @@ import io.quorate.core.state.GroupState;
 import io.quorate.core.state.NodeHealth;
 import io.quorate.core.state.ObservedContainer;
 import io.quorate.core.state.ObservedPod;
+import io.quorate.core.state.QuorumLease;
 import io.quorate.core.state.Recorded;
 import io.quorate.core.state.StopProof;
 import io.quorate.core.state.Surroundings;
@@ -67,16 +68,10 @@ final class Invariants {
     private Surroundings voteless() {
         var now = state.surroundings();
         var said = now.testimony();
-        var free = new AgentObservations(said.newerEpoch(), said.guarded(), said.unguardedPods(), said.revokedPods(),
-                said.unrequestedPods(), said.exitedContainers(),
-                said.withdrawal(),
-                said.votersOutdated(), said.freshConfig(),
-                said.isolatedNodes(), said.unavailableAgents(), said.allAgentsAvailable(), said.podsWithAgentVolume(),
-                before.mandate().flatMap(VotingRecord::config), said.votesFreeFor(), said.sealRequested(),
-                said.sealedConfig(), said.lease());
-        return new Surroundings(now.objects(), now.sufficient(), now.window(), now.others(), now.rivals(),
-                now.relocations(), free, now.shared(), now.wrong(), now.refusing(), now.vitalToControlPlane(),
-                now.nextPods(), now.pool());
+        var lease = before.mandate().flatMap(VotingRecord::config).filter(_ -> said.lease().sealableConfig().isEmpty())
+                .<QuorumLease>map(config -> new QuorumLease.Free(config, now.monotonicNow())).orElse(said.lease());
+        return now.withTestimony(
+                new AgentObservations(said.availability(), said.pods(), said.voters(), lease, said.seal()));
     }
 
     /** Why the group would not be taken off its node if that fell silent now. */
@@ -202,7 +197,7 @@ final class Invariants {
     private boolean sealed(String pod) {
         var around = state.surroundings();
         return before.mandate().filter(m -> m.pods().contains(pod)).flatMap(VotingRecord::config)
-                .filter(l -> around.testimony().sealedConfig().filter(l::equals).isPresent()).isPresent()
+                .filter(l -> around.testimony().lease().sealedConfig().filter(l::equals).isPresent()).isPresent()
                 && (!around.shared().containsKey(pod) && !state.declared().fencing().named()
                         || state.declared().accepts(Evidence.Kind.SelfFenced));
     }
@@ -229,7 +224,7 @@ final class Invariants {
 
     private void delete(ObservedPod pod) {
         var wanted = before.instance(pod.uid()).filter(i -> !i.settled() && before.rightful(i)).isPresent();
-        var revoked = state.surroundings().testimony().revokedPods().contains(pod.uid());
+        var revoked = state.agents().pods().revoked().contains(pod.uid());
         var downSinceBoot = before.instance(pod.uid()).filter(i -> pod.restarts() < i.restarts()).isPresent()
                 && pod.containers().stream().noneMatch(c -> c.state() == ObservedContainer.State.RUNNING);
         holds(!wanted || pod.terminal() || revoked || downSinceBoot,

@@ -99,7 +99,8 @@ public enum Measured {
         var old = state.surroundings();
         return new GroupState(state.now(), state.downAfter(), state.declared(), state.shownEpoch(), state.recorded(),
                 nodes, state.pods(), state.workloads(), new Surroundings(old.objects(), old.sufficient(), old.window(),
-                        others, old.rivals(), old.relocations(), old.testimony(), old.shared(), old.wrong(),
+                        others, old.rivals(), old.relocations(), old.testimony(), old.monotonicNow(),
+                        old.podsWithAgentVolume(), old.shared(), old.wrong(),
                         old.refusing(), old.vitalToControlPlane(), old.nextPods(), old.pool()));
     }
 

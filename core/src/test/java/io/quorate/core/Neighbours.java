@@ -179,7 +179,8 @@ final class Neighbours {
                 new Recorded.Present(group.record, true), nodes,
                 group.pod.stream().toList(), Map.of("main", new Workload.Valid("StatefulSet", group.declared.name())),
                 new Surroundings(Map.of(), Map.of(), Optional.empty(), others, List.of(), group.relocations,
-                        AgentObservations.NONE, Map.of(), Optional.empty(), Optional.empty(), Set.of(),
+                        AgentObservations.NONE, Duration.ZERO, Set.of(), Map.of(), Optional.empty(), Optional.empty(),
+                        Set.of(),
                         NextPods.UNKNOWN, PoolNodes.NONE));
     }
 

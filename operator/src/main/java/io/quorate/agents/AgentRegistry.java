@@ -8,6 +8,7 @@ import io.quorate.core.record.VotingRecord;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.AgentObservations;
 import io.quorate.core.state.Agents;
+import io.quorate.core.state.QuorumLease;
 import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
@@ -270,7 +271,7 @@ public final class AgentRegistry implements Agents {
         var uid = group.declared().uid();
         var before = lastObservations.getOrDefault(uid, AgentObservations.NONE);
         var current = observe(uid, group.record());
-        return !current.reconcileTriggers().equals(before.reconcileTriggers());
+        return !current.equals(before);
     }
 
     private boolean isBeingSealed(SyncRequest.GroupState reported) {
@@ -289,7 +290,7 @@ public final class AgentRegistry implements Agents {
         connectivity.recordReconciliation();
         var current = observe(uid, record);
         lastObservations.put(uid, current);
-        current.isolatedNodes().forEach(node -> isolations.recordIsolation(node, uid));
+        current.availability().isolatedNodes().forEach(node -> isolations.recordIsolation(node, uid));
         return current;
     }
 
@@ -315,34 +316,49 @@ public final class AgentRegistry implements Agents {
                 .flatMap(v -> record.claim().map(Claim::node).filter(n -> isIsolated(n, uid, v)));
         var expired = sealed.isPresent() || isolated.isPresent();
         var lease = ofThisEpoch.flatMap(v -> record.claim().map(claim -> lease(uid, v, claim.node(), expired)))
-                .orElse(AgentObservations.Lease.UNKNOWN);
-        return new AgentObservations(
-                nodesOf(record).stream().map(agents::get).filter(Objects::nonNull).map(state -> state.groups().get(uid))
-                        .filter(Objects::nonNull).mapToLong(SyncRequest.GroupState::epoch)
-                        .filter(e -> e > record.epoch())
-                        .max().orElse(0),
-                activeConfig
-                        .map(cfg -> new VotingRecord(cfg.epoch(), Optional.of(cfg),
-                                active.orElseThrow().guardedPods())),
+                .orElse(new Lease(false, false, false, false));
+        var newerEpoch = nodesOf(record).stream().map(agents::get).filter(Objects::nonNull)
+                .map(state -> state.groups().get(uid))
+                .filter(Objects::nonNull).mapToLong(SyncRequest.GroupState::epoch)
+                .filter(e -> e > record.epoch())
+                .max().orElse(0);
+        var pods = new AgentObservations.Pods(activeConfig
+                .map(cfg -> new VotingRecord(cfg.epoch(), Optional.of(cfg),
+                        active.orElseThrow().guardedPods())),
                 active.map(SyncRequest.GroupState::unguardedPods).orElse(Set.of()),
                 active.map(SyncRequest.GroupState::revokedPods).orElse(Set.of()),
                 active.map(SyncRequest.GroupState::unrequestedPods).orElse(Set.of()),
-                active.map(SyncRequest.GroupState::exitedContainers).orElse(Set.of()),
-                activeConfig.flatMap(_ -> withdrawal(uid, record)),
-                areVotersOutdated(uid, record, activeConfig, active, fresh), fresh,
-                isolatedNodes(uid, isolated),
-                unavailable, timing.isPresent() && unavailable.isEmpty(), Set.of(), sealable.filter(_ -> !lease.held()),
-                connectivity.votesFreeFor(uid, sealable),
-                config.isPresent()
+                active.map(SyncRequest.GroupState::exitedContainers).orElse(Set.of()));
+        var since = connectivity.freeSince(uid, sealable);
+        QuorumLease leaseState = sealed.isPresent()
+                ? new QuorumLease.Sealed(sealed.get(), since, lease.sealedByHolder())
+                : lease.held()
+                        ? new QuorumLease.Held()
+                        : sealable.isPresent()
+                                ? new QuorumLease.Free(sealable.get(), since.orElseThrow())
+                                : new QuorumLease.Unknown();
+        return new AgentObservations(
+                new AgentObservations.Availability(unavailable, timing.isPresent() && unavailable.isEmpty(),
+                        isolatedNodes(uid, isolated)),
+                pods,
+                new AgentObservations.Voters(activeConfig.flatMap(_ -> withdrawal(uid, record)),
+                        areVotersOutdated(uid, record, activeConfig, active, fresh), fresh, newerEpoch),
+                leaseState,
+                new AgentObservations.Seal(config.isPresent()
                         && Optional.ofNullable(groups.get(uid)).flatMap(TrackedGroup::configToSeal).equals(config),
-                sealed, lease);
+                        lease.revocable(), lease.votersConnecting()));
     }
 
-    private AgentObservations.Lease lease(String uid, VotingRecord voting, String activeNode, boolean expired) {
+    private record Lease(boolean held, boolean revocable, boolean votersConnecting, boolean sealedByHolder) {}
+
+    @Override
+    public Duration now() { return connectivity.now(); }
+
+    private Lease lease(String uid, VotingRecord voting, String activeNode, boolean expired) {
         Predicate<Member> connected = v -> connectivity.syncedRecently(v) && reports(uid, v, _ -> true);
         var holder = Lists.find(voting.voters(), connected.and(v -> v.node().equals(activeNode)))
                 .map(v -> agents.get(v.node()).groups().get(uid));
-        return new AgentObservations.Lease(!expired && holder.filter(state -> holdsLease(state, voting)).isPresent(),
+        return new Lease(!expired && holder.filter(state -> holdsLease(state, voting)).isPresent(),
                 voting.isSealQuorum(
                         connected.and(v -> !v.node().equals(activeNode) && agents.get(v.node()).canRevokeVotes())),
                 Lists.any(voting.voters(), v -> !v.node().equals(activeNode) && connectivity.awaitsFirstSync(v)),

@@ -167,16 +167,13 @@ final class PeerConnectivity {
         });
     }
 
-    /**
-     * Returns how long no node has renewed the votes of a sealable config, or zero if there is none. A vote becomes
-     * free one lock time after its last grant, so that time is included.
-     */
-    Duration votesFreeFor(String uid, Optional<VotingConfig> sealable) {
+    Duration now() { return clock.get(); }
+
+    Optional<Duration> freeSince(String uid, Optional<VotingConfig> sealable) {
         if (sealable.isEmpty()) {
             freeSince.remove(uid);
-            return Duration.ZERO;
         }
-        return clock.get().minus(freeSince.computeIfAbsent(uid, _ -> clock.get())).plus(sealable.get().timing().lock());
+        return sealable.map(_ -> freeSince.computeIfAbsent(uid, _ -> clock.get()));
     }
 
     /** Returns false if this operator has withdrawn the group's votes for the epoch. */

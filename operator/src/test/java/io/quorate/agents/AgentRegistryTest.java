@@ -83,35 +83,35 @@ class AgentRegistryTest {
         var guarded = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
         reconcile(guarded);
         for (var node : List.of(1, 2, 3)) {
-            assertThat(observe(guarded).lease().revocable()).isFalse();
+            assertThat(observe(guarded).seal().revocable()).isFalse();
             sync(node, List.of(voterState(false, 0)));
-            assertThat(observe(guarded).lease().revocable()).as("an agent of 0.1.0").isFalse();
+            assertThat(observe(guarded).seal().revocable()).as("an agent of 0.1.0").isFalse();
             registry.recordSync("w" + node,
                     new SyncRequest(node, "10.0.0." + node, 7412, "", List.of(voterState(false, 0)), null, Set.of()));
         }
-        assertThat(observe(guarded).lease().revocable()).isTrue();
+        assertThat(observe(guarded).seal().revocable()).isTrue();
 
         now = now.plus(PeerConnectivity.SYNC_TIMEOUT);
-        assertThat(observe(guarded).lease().revocable()).isFalse();
+        assertThat(observe(guarded).seal().revocable()).isFalse();
     }
 
     @Test
     void former_standby_waits_for_the_first_sync_of_the_other_voters_for_a_limited_time() {
         var guarded = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
         now = now.plusHours(1);
-        assertThat(observe(guarded).lease().votersConnecting()).isTrue();
+        assertThat(observe(guarded).seal().votersConnecting()).isTrue();
         sync(2, List.of(voterState(false, 0)));
-        assertThat(observe(guarded).lease().votersConnecting()).isTrue();
+        assertThat(observe(guarded).seal().votersConnecting()).isTrue();
 
         now = now.plus(PeerConnectivity.SYNC_TIMEOUT);
-        assertThat(observe(guarded).lease().votersConnecting()).isFalse();
+        assertThat(observe(guarded).seal().votersConnecting()).isFalse();
     }
 
     @Test
     void new_leader_does_not_wait_for_the_agent_of_the_active_node() {
         Stream.of(2, 3).forEach(node -> sync(node, List.of(voterState(false, 0))));
 
-        assertThat(observe(AssignmentPlannerTest.RUNNING + "  votes: [db-0]").lease().votersConnecting()).isFalse();
+        assertThat(observe(AssignmentPlannerTest.RUNNING + "  votes: [db-0]").seal().votersConnecting()).isFalse();
     }
 
     @Test
@@ -127,8 +127,9 @@ class AgentRegistryTest {
             Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 2))));
             now = now.plusSeconds(20);
         }
-        assertThat(observe(guarded).withdrawal()).isEmpty();
-        assertThat(observe(guarded).lease()).isEqualTo(AgentObservations.Lease.UNKNOWN);
+        assertThat(observe(guarded).voters().withdrawal()).isEmpty();
+        assertThat(observe(guarded).lease().sealedConfig()).contains(CONFIG);
+        assertThat(observe(guarded).lease().sealedByHolder()).isFalse();
 
         sync(1, List.of(voterState(true, 2)));
         assertThat(observe(guarded).lease().sealedByHolder()).isTrue();
@@ -211,7 +212,7 @@ class AgentRegistryTest {
             now = now.plusSeconds(20);
         }
 
-        assertThat(observe(AssignmentPlannerTest.RUNNING).withdrawal())
+        assertThat(observe(AssignmentPlannerTest.RUNNING).voters().withdrawal())
                 .isEqualTo(
                         Optional.of(AgentObservations.Withdrawal.PEERS_UNREACHABLE).filter(_ -> connectedAgents > 1));
         assertThat(assignmentsOf(1).assignments().get(GROUP).config()).as("the withdrawal must be recorded first")
@@ -290,11 +291,11 @@ class AgentRegistryTest {
 
         assertThat(registry.recordSync("w2", new SyncRequest(2, "10.0.0.2", 7412, "", List.of(holderState(false)),
                 "/var/lib/quorate is full"))).as("a running group is enqueued too").isNotEmpty();
-        assertThat(observe(AssignmentPlannerTest.RUNNING).unavailableAgents())
+        assertThat(observe(AssignmentPlannerTest.RUNNING).availability().unavailable())
                 .isEqualTo(Map.of("w2", "/var/lib/quorate is full"));
 
         sync(2);
-        assertThat(observe(AssignmentPlannerTest.RUNNING).unavailableAgents()).isEmpty();
+        assertThat(observe(AssignmentPlannerTest.RUNNING).availability().unavailable()).isEmpty();
     }
 
     /** A new leader plans a running group before all agents have found it, and reports the missing ones in the status. */
@@ -302,7 +303,7 @@ class AgentRegistryTest {
     void running_group_is_reconciled_when_its_missing_agent_syncs() {
         Stream.of(1, 2).forEach(this::sync);
         reconcile(AssignmentPlannerTest.RUNNING);
-        assertThat(observe(AssignmentPlannerTest.RUNNING).unavailableAgents()).containsOnlyKeys("w3");
+        assertThat(observe(AssignmentPlannerTest.RUNNING).availability().unavailable()).containsOnlyKeys("w3");
 
         assertThat(sync(3, List.of())).extracting(Declaration::uid).containsExactly(GROUP);
     }
@@ -311,7 +312,7 @@ class AgentRegistryTest {
     void running_group_is_reconciled_when_one_of_its_agents_stops_syncing() {
         Stream.of(1, 2, 3).forEach(this::sync);
         reconcile(AssignmentPlannerTest.RUNNING);
-        assertThat(observe(AssignmentPlannerTest.RUNNING).unavailableAgents()).isEmpty();
+        assertThat(observe(AssignmentPlannerTest.RUNNING).availability().unavailable()).isEmpty();
 
         now = now.plusSeconds(20);
         sync(1);
@@ -330,7 +331,7 @@ class AgentRegistryTest {
         sync(1, List.of(new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, null, false, Set.of(), Set.of(), "", 0,
                 reachable, Set.of())));
 
-        assertThat(observe(withdrawn).votersOutdated()).isEqualTo(reachable);
+        assertThat(observe(withdrawn).voters().outdated()).isEqualTo(reachable);
     }
 
     /** The cause of the withdrawal, such as a full disk, may persist. */
@@ -345,13 +346,13 @@ class AgentRegistryTest {
         }
         var withdrawn = AssignmentPlannerTest.RUNNING + "  votes: withdrawn";
         reconcile(withdrawn);
-        assertThat(observe(withdrawn).votersOutdated()).isFalse();
+        assertThat(observe(withdrawn).voters().outdated()).isFalse();
 
         now = now.plusMinutes(10);
         sync(1, List.of(holderState(false)));
         sync(2);
 
-        assertThat(observe(withdrawn).votersOutdated()).isTrue();
+        assertThat(observe(withdrawn).voters().outdated()).isTrue();
     }
 
     /** After a restore from backup, the voters know of a holder that the operator does not know. */
@@ -365,10 +366,9 @@ class AgentRegistryTest {
             now = now.plusSeconds(20);
         }
 
-        assertThat(observe(AssignmentPlannerTest.RUNNING)).returns(Optional.empty(), AgentObservations::withdrawal)
-                .returns(
-                        7L,
-                        AgentObservations::newerEpoch);
+        assertThat(observe(AssignmentPlannerTest.RUNNING).voters())
+                .returns(Optional.empty(), AgentObservations.Voters::withdrawal)
+                .returns(7L, AgentObservations.Voters::newerEpoch);
     }
 
     @Test
@@ -380,7 +380,7 @@ class AgentRegistryTest {
         assertThat(sync(2, List.of(holderState(true, "db-0")))).as("w2 is not the active node").isEmpty();
         assertThat(sync(1, List.of(holderState(true, "db-0")))).extracting(Declaration::uid).containsExactly(GROUP);
 
-        assertThat(observe(AssignmentPlannerTest.RUNNING).guarded())
+        assertThat(observe(AssignmentPlannerTest.RUNNING).pods().guarded())
                 .contains(new VotingRecord(2, Optional.of(CONFIG), Set.of("db-0")));
         assertThat(sync(1, List.of(holderState(true, "db-0")))).isEmpty();
     }
@@ -393,22 +393,22 @@ class AgentRegistryTest {
         var withVotes = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
         reconcile(withVotes);
         sync(2, List.of(voterState(true, 0)));
-        assertThat(observe(withVotes).sealableConfig()).isEmpty();
+        assertThat(observe(withVotes).lease().sealableConfig()).isEmpty();
         sync(3, List.of(voterState(true, 0)));
-        assertThat(observe(withVotes).sealableConfig()).contains(CONFIG);
-        assertThat(observe(withVotes).sealRequested()).isFalse();
+        assertThat(observe(withVotes).lease().sealableConfig()).contains(CONFIG);
+        assertThat(observe(withVotes).seal().requested()).isFalse();
 
         registry.seal(GROUP, CONFIG);
 
-        assertThat(observe(withVotes).sealRequested()).isTrue();
+        assertThat(observe(withVotes).seal().requested()).isTrue();
         assertThat(assignmentsOf(2).assignments().get(GROUP).epochToSeal()).isEqualTo(2);
         sync(2, List.of(voterState(true, 2)));
         registry.recordSync("w3", new SyncRequest(99, "10.0.0.3", 7412, "", List.of(voterState(true, 2)), null));
-        assertThat(observe(withVotes).sealedConfig()).as("the third has lost its disk").isEmpty();
+        assertThat(observe(withVotes).lease().sealedConfig()).as("the third has lost its disk").isEmpty();
         sync(3, List.of(voterState(true, 1)));
-        assertThat(observe(withVotes).sealedConfig()).as("it has sealed an earlier epoch").isEmpty();
+        assertThat(observe(withVotes).lease().sealedConfig()).as("it has sealed an earlier epoch").isEmpty();
         sync(3, List.of(voterState(true, 2)));
-        assertThat(observe(withVotes).sealedConfig()).contains(CONFIG);
+        assertThat(observe(withVotes).lease().sealedConfig()).contains(CONFIG);
 
         reconcile(withVotes.replace("db-0 on w1", "db-0 on w1, stopped SelfFenced"));
         assertThat(assignmentsOf(2).assignments().get(GROUP).epochToSeal()).as("nothing is left to prove").isZero();
@@ -419,13 +419,13 @@ class AgentRegistryTest {
         Stream.of(1, 2, 3).forEach(this::sync);
         reconcile(AssignmentPlannerTest.RUNNING);
         sync(1, List.of(holderState(true, "db-0")));
-        assertThat(observe(AssignmentPlannerTest.RUNNING).votersOutdated()).isFalse();
+        assertThat(observe(AssignmentPlannerTest.RUNNING).voters().outdated()).isFalse();
 
         var changed = AssignmentPlannerTest.RUNNING.replace("w3]}", "w4]}");
         reconcile(changed);
-        assertThat(observe(changed).votersOutdated()).as("the new owner's agent has not synced yet").isFalse();
+        assertThat(observe(changed).voters().outdated()).as("the new owner's agent has not synced yet").isFalse();
         sync(4);
-        assertThat(observe(changed).votersOutdated()).isTrue();
+        assertThat(observe(changed).voters().outdated()).isTrue();
     }
 
     /** Otherwise losing the old voters would still make the active node self-fence. */
@@ -438,7 +438,7 @@ class AgentRegistryTest {
 
         var changed = AssignmentPlannerTest.RUNNING.replace("w2, w3]}", declared);
         reconcile(changed);
-        assertThat(observe(changed).votersOutdated()).isTrue();
+        assertThat(observe(changed).voters().outdated()).isTrue();
     }
 
     @ParameterizedTest
@@ -450,7 +450,7 @@ class AgentRegistryTest {
 
         registry.recordSync("w3", new SyncRequest(99, "10.0.0.3", 7412, "", List.of(), null));
 
-        assertThat(observe(AssignmentPlannerTest.RUNNING).votersOutdated()).isTrue();
+        assertThat(observe(AssignmentPlannerTest.RUNNING).voters().outdated()).isTrue();
     }
 
     /** A connected agent reports the loss of its lease before the voters' locks expire. */
@@ -462,19 +462,19 @@ class AgentRegistryTest {
         reconcile(withVotes);
         sync(1, List.of(holderState(true, "db-0")));
         sync(2, List.of(voterState(true, 0)));
-        assertThat(observe(withVotes).isolatedNodes()).isEmpty();
+        assertThat(observe(withVotes).availability().isolatedNodes()).isEmpty();
         if (!silent) {
             sync(1, List.of(holderState(false, "db-0")));
         }
         Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
-        assertThat(observe(withVotes).isolatedNodes()).isEqualTo(silent ? Set.of("w1") : Set.of());
+        assertThat(observe(withVotes).availability().isolatedNodes()).isEqualTo(silent ? Set.of("w1") : Set.of());
 
         var moved = AssignmentPlannerTest.RUNNING.replace("epoch: 2", "epoch: 3").replace("held w1", "held w2");
         reconcile(moved);
-        assertThat(observe(moved).isolatedNodes()).as("a later claim does not end the isolation")
+        assertThat(observe(moved).availability().isolatedNodes()).as("a later claim does not end the isolation")
                 .isEqualTo(silent ? Set.of("w1") : Set.of());
         sync(1);
-        assertThat(observe(moved).isolatedNodes()).isEmpty();
+        assertThat(observe(moved).availability().isolatedNodes()).isEmpty();
     }
 
     /** The agent may stay down although the node's kubelet is healthy. */
@@ -485,14 +485,14 @@ class AgentRegistryTest {
         reconcile(withVotes);
         sync(1, List.of(holderState(true, "db-0")));
         Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
-        assertThat(observe(withVotes).isolatedNodes()).containsExactly("w1");
+        assertThat(observe(withVotes).availability().isolatedNodes()).containsExactly("w1");
         var moved = AssignmentPlannerTest.RUNNING.replace("epoch: 2", "epoch: 3").replace("held w1", "held w2");
         reconcile(moved);
-        assertThat(observe(moved).isolatedNodes()).containsExactly("w1");
+        assertThat(observe(moved).availability().isolatedNodes()).containsExactly("w1");
 
         now = now.plusSeconds(120);
 
-        assertThat(observe(moved).isolatedNodes()).isEmpty();
+        assertThat(observe(moved).availability().isolatedNodes()).isEmpty();
     }
 
     /** Free votes that were reported before the node got its lease are stale. */
@@ -505,7 +505,7 @@ class AgentRegistryTest {
 
         sync(1, List.of(holderState(true, "db-0")));
 
-        assertThat(observe(withVotes).isolatedNodes()).isEmpty();
+        assertThat(observe(withVotes).availability().isolatedNodes()).isEmpty();
     }
 
     @Test
@@ -515,11 +515,11 @@ class AgentRegistryTest {
         Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
         sync(1, List.of(holderState(true, "db-0")));
         assertThat(observe(withVotes).lease().held()).isTrue();
-        assertThat(observe(withVotes).sealableConfig()).isEmpty();
+        assertThat(observe(withVotes).lease().sealableConfig()).isEmpty();
 
         Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
         assertThat(observe(withVotes).lease().held()).isFalse();
-        assertThat(observe(withVotes).sealableConfig()).contains(CONFIG);
+        assertThat(observe(withVotes).lease().sealableConfig()).contains(CONFIG);
     }
 
     /** The active node would self-fence if it missed the new epoch, or if the new voters did not respond. */
@@ -531,7 +531,7 @@ class AgentRegistryTest {
         sync(1, List.of(holderState(true, "db-0")));
         var changed = AssignmentPlannerTest.RUNNING.replace("w2, w3]}", "w4, w5]}");
         reconcile(changed);
-        assertThat(observe(changed).votersOutdated()).isTrue();
+        assertThat(observe(changed).voters().outdated()).isTrue();
 
         now = now.plusSeconds(30);
         sync(syncingNode, syncingNode == 1 ? List.of(holderState(true, "db-0")) : List.of());
@@ -539,7 +539,7 @@ class AgentRegistryTest {
             sync(5);
         }
 
-        assertThat(observe(changed).votersOutdated()).isFalse();
+        assertThat(observe(changed).voters().outdated()).isFalse();
     }
 
     /** The active node's agent may still be looking for the new leader. */
@@ -549,12 +549,12 @@ class AgentRegistryTest {
         var withVotes = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
         reconcile(withVotes);
         Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
-        assertThat(observe(withVotes).isolatedNodes()).isEmpty();
+        assertThat(observe(withVotes).availability().isolatedNodes()).isEmpty();
 
         now = now.plusSeconds(10);
 
         assertThat(sync(2, List.of(voterState(true, 0)))).as("the group is enqueued").isNotEmpty();
-        assertThat(observe(withVotes).isolatedNodes()).containsExactly("w1");
+        assertThat(observe(withVotes).availability().isolatedNodes()).containsExactly("w1");
     }
 
     /** A voter that does not sync may have granted its vote since its last report. */
@@ -567,7 +567,7 @@ class AgentRegistryTest {
 
         now = now.plusSeconds(30);
 
-        assertThat(observe(withVotes).sealableConfig()).isEmpty();
+        assertThat(observe(withVotes).lease().sealableConfig()).isEmpty();
     }
 
     @Test

@@ -48,16 +48,16 @@ class VoterChangeTest {
     void both_the_old_and_the_new_voters_must_seal(int last) {
         reportFreeVote(2, 2);
         reportFreeVote(last == 3 ? 4 : 3, 2);
-        assertThat(observe().sealableConfig()).isEmpty();
-        assertThat(observe().sealedConfig()).isEmpty();
+        assertThat(observe().lease().sealableConfig()).isEmpty();
+        assertThat(observe().lease().sealedConfig()).isEmpty();
 
         reportFreeVote(last, 0);
-        assertThat(observe().isolatedNodes()).containsExactly("w1");
-        assertThat(observe().sealableConfig()).contains(configs.getFirst());
-        assertThat(observe().sealedConfig()).isEmpty();
+        assertThat(observe().availability().isolatedNodes()).containsExactly("w1");
+        assertThat(observe().lease().sealableConfig()).contains(configs.getFirst());
+        assertThat(observe().lease().sealedConfig()).isEmpty();
 
         reportFreeVote(last, 2);
-        assertThat(observe().sealedConfig()).contains(configs.getFirst());
+        assertThat(observe().lease().sealedConfig()).contains(configs.getFirst());
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.quorate.core.record.GroupRecord;
 import io.quorate.core.state.AgentObservations;
 import io.quorate.core.state.Agents;
 import io.quorate.core.voting.VotingConfig;
+import java.time.Duration;
 import java.util.OptionalLong;
 
 /** An operator's view of the agents. It is empty once they are uninstalled, because the chart then restarts the operator. */
@@ -20,6 +21,9 @@ record RemovableAgents(NodeAgents agents, AgentRegistry registry) implements Age
 
     @Override
     public void seal(String groupUid, VotingConfig config) { source().seal(groupUid, config); }
+
+    @Override
+    public Duration now() { return registry.now(); }
 
     @Override
     public Presence presence(String node) { return source().presence(node); }

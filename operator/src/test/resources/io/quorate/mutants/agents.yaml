@@ -1,5 +1,5 @@
 - {rule: votes are not withdrawn while another node holds them, file: agents/AgentRegistry.java, find: "state.hasFreeVote() || state.votedFor().equals(node)", replace: "true"}
-- {rule: an agent that appears or disappears triggers a running group, file: agents/AgentRegistry.java, find: "return !current.reconcileTriggers().equals(before.reconcileTriggers());", replace: "return !current.reconcileTriggers().equals(before.reconcileTriggers()) && current.unavailableAgents().equals(before.unavailableAgents());"}
+- {rule: an agent that appears or disappears triggers a running group, file: agents/AgentRegistry.java, find: "return !current.equals(before);", replace: "return !current.equals(before) && current.availability().unavailable().equals(before.availability().unavailable());"}
 - {rule: withdrawn votes are retried only after a backoff, file: agents/AgentRegistry.java, find: "&& connectivity.isBackoffOver(uid)", replace: ""}
 - {rule: withdrawn votes are retried only if the peers are reachable, file: agents/AgentRegistry.java, find: "active.filter(SyncRequest.GroupState::reachesMajority).isPresent()", replace: "true"}
 - {rule: a group whose spec no longer allows votes gets a new epoch, file: agents/AgentRegistry.java, find: "!AssignmentPlanner.usesVotes(g.declared(), record)", replace: "false"}

@@ -44,7 +44,7 @@
 - {rule: a kubelet that renews seldom is taken for dead in the end, file: core/owners/Situation.java, find: "n.heartbeat().renewedWithin(since)", replace: "n.heartbeat().heardWithin(since)"}
 - {rule: a replacement under the same Node object is no deletion, file: core/owners/Situation.java, find: "&& !uid.equals(state.node(instance.node()).machine().nodeUid())", replace: ""}
 - {rule: the floor looks at the status, file: core/owners/Situation.java, find: "Math.max(state.shownEpoch(), ", replace: "Math.max(0, "}
-- {rule: the floor looks at what the nodes have voted for, file: core/owners/Situation.java, find: "state.surroundings().testimony().newerEpoch()", replace: "0L"}
+- {rule: the floor looks at what the nodes have voted for, file: core/owners/Situation.java, find: "state.agents().voters().newerEpoch()", replace: "0L"}
 - {rule: the floor looks at the pods, file: core/owners/Situation.java, find: "floor = Math.max(floor, pod.epoch().orElse(0));", replace: ""}
 - {rule: the floor looks at the allocations, file: core/owners/Situation.java, find: "floor = Math.max(floor, allotted.map(a -> a.epoch() - ahead).orElse(0L));", replace: ""}
 - {rule: one claim is not for two instances of a resource, file: core/owners/Situation.java, find: "&& wanted(i)).size() > 1", replace: ").isEmpty()"}
@@ -63,7 +63,7 @@
 - {rule: who asks for a fence gets no proof by votes, file: core/owners/Situation.java, find: "!declared().fencing().named()", replace: "declared().accepts(Evidence.Kind.NodeFenced)"}
 - {rule: what may go on is not deleted for a kubelet that fell silent with its votes, file: core/owners/Situation.java, find: "state.downAfter().plus(AGENT_FOLLOWS)", replace: "Duration.ZERO"}
 - {rule: the agent of a node that is back has its time, file: core/owners/Situation.java, find: "r.since().plus(AGENT_FOLLOWS)", replace: "r.since()"}
-- {rule: a group is suspended once its lease is lost, file: core/owners/Situation.java, find: "state.surroundings().testimony().lease().held() &&", replace: ""}
+- {rule: a group is suspended once its lease is lost, file: core/owners/Situation.java, find: "state.agents().lease().held() &&", replace: ""}
 - {rule: all owners are waited for until the settling time is over, file: core/owners/Startup.java, find: "return over.isAfter(s.state().now())", replace: "return false"}
 - {rule: the settling time begins with the quorum, file: core/owners/Startup.java, find: "enough(s).filter(s.record().since()::isBefore).orElse(s.record().since())", replace: "s.record().since()"}
 - {rule: an earlier owner that may be there is waited for, file: core/owners/Startup.java, find: "s.state().standing(n) == NodeHealth.UNPROVEN", replace: "false"}

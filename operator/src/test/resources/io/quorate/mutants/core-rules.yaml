@@ -41,7 +41,7 @@
 - {rule: what may run on a silent node holds the deletion though the record is lost, file: core/rules/GroupDeletion.java, find: "p.node().isPresent() && !goesOn(s, p)", replace: "p.node().isPresent() && p.deleted()"}
 - {rule: a deleted group writes down what it lets go no more, file: core/rules/GroupDeletion.java, find: "p.node().isPresent() && !goesOn(s, p)", replace: "p.node().filter(n -> p.deleted() || !s.answers(n)).isPresent()"}
 - {rule: a deleted group writes nothing twice into its record, file: core/rules/GroupDeletion.java, find: "|| Lists.any(pods, s.unknowns()::contains)", replace: ""}
-- {rule: a new epoch for the voters begins only if they are outdated, file: core/rules/NewVoters.java, find: "s.state().surroundings().testimony().votersOutdated() &&", replace: ""}
+- {rule: a new epoch for the voters begins only if they are outdated, file: core/rules/NewVoters.java, find: "s.state().agents().voters().outdated() &&", replace: ""}
 - {rule: the voters do not change while an admitted pod is gated, file: core/rules/NewVoters.java, find: "&& !hasGatedInstance(s)", replace: ""}
 - {rule: no new epoch begins while its pod stops, file: core/rules/NewVoters.java, find: "&& ClaimReview.underWay(s).isEmpty()", replace: ""}
 - {rule: no pod creation is retried without quorum, file: core/rules/NextPod.java, find: "s.declared().run() != Declaration.Run.ALWAYS || !s.quorum().yes()", replace: "false"}
@@ -53,7 +53,7 @@
 - {rule: room on a node that leaves the list is given up, file: core/rules/OwnerChange.java, find: "NodeUpkeep.givenUp(s, leaving)", replace: "List.<Step>of()"}
 - {rule: undecided votes take no change of owners over, file: core/rules/OwnerChange.java, find: "|| s.record().held().isEmpty()", replace: "|| !s.quorum().yes() || s.record().held().isEmpty()"}
 - {rule: a slip in the owner list stops nothing of a contradiction, file: core/rules/OwnerChange.java, find: " && !s.contradictory()", replace: ""}
-- {rule: a reboot replaces no pod that the agent has admitted, file: core/rules/Reboot.java, find: "&& agents.unrequestedPods().contains(pod.uid())", replace: ""}
+- {rule: a reboot replaces no pod that the agent has admitted, file: core/rules/Reboot.java, find: "&& agents.pods().unrequested().contains(pod.uid())", replace: ""}
 - {rule: a reboot replaces no running pod, file: core/rules/Reboot.java, find: "c.state() == ObservedContainer.State.RUNNING", replace: "false"}
 - {rule: after a stop by hand a record made anew knows of it, file: core/rules/Rebuild.java, find: "s.halt().orElse(ReleaseReason.Rebuilt)", replace: "ReleaseReason.Rebuilt"}
 - {rule: a lost record never lowers the epoch, file: core/rules/Rebuild.java, find: "var epoch = Math.max(before.epoch(), s.floor());", replace: "var epoch = before.epoch();"}
@@ -113,7 +113,7 @@
 - {rule: on a dead node the deletion is forced before the finalizer goes, file: core/rules/Stopping.java, find: "if (!finished && pod.deleted())", replace: "if (false)"}
 - {rule: a stale pod at the gate is made anew, file: core/rules/Stopping.java, find: "if (pod.gate() && pod.stale() && !pod.deleted())", replace: "if (false)"}
 - {rule: an ended pod is deleted, file: core/rules/Stopping.java, find: "if (pod.terminal()) {", replace: "if (false) {"}
-- {rule: a revoked pod is replaced, file: core/rules/Stopping.java, find: "revokedPods().contains(pod.uid())", replace: "revokedPods().contains(\"\")"}
+- {rule: a revoked pod is replaced, file: core/rules/Stopping.java, find: "revoked().contains(pod.uid())", replace: "revoked().contains(\"\")"}
 - {rule: in a contradiction nothing that may run is deleted, file: core/rules/Stopping.java, find: "s.contradictory() ? makesWay(s, instance) : !s.record()", replace: "!s.record()"}
 - {rule: in a contradiction what never ran makes way, file: core/rules/Stopping.java, find: "s.contradictory() ? makesWay(s, instance)", replace: "s.contradictory() ? false"}
 - {rule: in a contradiction a pod that nobody makes again stays, file: core/rules/Stopping.java, find: "&& !s.bare(instance.resource())", replace: ""}
@@ -126,12 +126,12 @@
 - {rule: an instance that is not ready any more is left for as long as the group says, file: core/rules/Unready.java, find: "d -> !d.isAfter(s.state().now())", replace: "d -> true"}
 - {rule: what runs on a silent node is not called unready, file: core/rules/Unready.java, find: "&& s.state().node(instance.node()).heartbeat().heardWithin(s.state().downAfter())", replace: ""}
 - {rule: withdrawn votes do not resume within the epoch, file: core/rules/VotingRecordUpdates.java, find: "|| recorded.filter(VotingRecord::isWithdrawn).isPresent()", replace: ""}
-- {rule: a pod that is no longer guarded withdraws the votes, file: core/rules/VotingRecordUpdates.java, find: "observations.unguardedPods().contains(pod)", replace: "false"}
-- {rule: early voting record only for a pod with the agent volume, file: core/rules/VotingRecordUpdates.java, find: "&& agents.podsWithAgentVolume().contains(instance.podUid())", replace: ""}
-- {rule: early voting record only for a pod without another permit, file: core/rules/VotingRecordUpdates.java, find: "&& !agents.unguardedPods().contains(instance.podUid())", replace: ""}
+- {rule: a pod that is no longer guarded withdraws the votes, file: core/rules/VotingRecordUpdates.java, find: "observations.pods().unguarded().contains(pod)", replace: "false"}
+- {rule: early voting record only for a pod with the agent volume, file: core/rules/VotingRecordUpdates.java, find: "&& s.state().surroundings().podsWithAgentVolume().contains(instance.podUid())", replace: ""}
+- {rule: early voting record only for a pod without another permit, file: core/rules/VotingRecordUpdates.java, find: "&& !agents.pods().unguarded().contains(instance.podUid())", replace: ""}
 - {rule: handover keeps the previous config, file: core/rules/VotingRecordUpdates.java, find: "voting.pods(), voting.configs()", replace: "voting.pods(), List.of()"}
 - {rule: handover lasts until the pods run under the new config, file: core/rules/VotingRecordUpdates.java, find: "!reported.pods().containsAll(recordedPods)", replace: "false"}
-- {rule: handover needs a confirmed config, file: core/rules/VotingRecordUpdates.java, find: "agents.guarded().filter(g -> g.config().equals(voting.config())).isPresent()", replace: "true"}
+- {rule: handover needs a confirmed config, file: core/rules/VotingRecordUpdates.java, find: "agents.pods().guarded().filter(g -> g.config().equals(voting.config())).isPresent()", replace: "true"}
 - {rule: a pod that nothing makes anew and found no room is tried elsewhere once it is deleted, file: core/rules/WorkloadFailure.java, find: "!p.deleted() || s.bare(instance.resource())", replace: "!p.deleted()"}
 - {rule: a Job that finds no place moves no database, file: core/rules/WorkloadFailure.java, find: "instanceof Workload.Valid(String kind, String _) && kind.equals(Workload.JOB)", replace: "== null"}
 - {rule: a Job that is all there is moves its group, file: core/rules/WorkloadFailure.java, find: "&& Lists.any(s.record().unsettled(), i -> !i.resource().equals(resource) && s.record().rightful(i))", replace: ""}

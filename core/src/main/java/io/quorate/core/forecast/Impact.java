@@ -102,7 +102,7 @@ final class Impact {
 
     private boolean votes(Member voter) {
         return hit.online(voter.node())
-                && !hit.state().surroundings().testimony().unavailableAgents().containsKey(voter.node());
+                && !hit.state().agents().availability().unavailable().containsKey(voter.node());
     }
 
     /** Returns the capacity that the group frees on a healthy node because it is suspended. */

@@ -64,7 +64,7 @@ public final class OwnerCandidates {
                 && Succession.unfit(state, state.node(node)).filter(unfit -> !isOutdatedFence(unfit, state.node(node)))
                         .isEmpty()
                 && (facts(state, node).agent() == Agents.Presence.CONNECTED
-                        || !state.surroundings().testimony().podHasAgentVolume());
+                        || !state.surroundings().podHasAgentVolume());
     }
 
     /** Only the groups that list a node update its record, so that of a former owner may still name a fence that has failed or is gone. */

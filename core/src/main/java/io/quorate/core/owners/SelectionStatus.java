@@ -56,7 +56,7 @@ public record SelectionStatus(boolean complete, String reason, String message) {
         var matching = s.state().surroundings().pool().matching();
         return "The selector " + selector(s) + " matches " + matching + (matching == 1 ? " node." : " nodes.")
                 + " A new owner must be Ready, schedulable and not about to be removed"
-                + (s.state().surroundings().testimony().podHasAgentVolume() ? ", and have a working agent." : ".")
+                + (s.state().surroundings().podHasAgentVolume() ? ", and have a working agent." : ".")
                 + " Add such nodes, or correct spec.owners.selector.";
     }
 

@@ -88,7 +88,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
     }
 
     private static boolean holdsVotes(GroupState state, GroupRecord record) {
-        return state.surroundings().testimony().lease().held() && record.held().isPresent()
+        return state.agents().lease().held() && record.held().isPresent()
                 && Lists.any(record.unsettled(), record::guards);
     }
 
@@ -108,7 +108,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
     }
 
     private static long floor(GroupState state) {
-        var floor = Math.max(state.shownEpoch(), state.surroundings().testimony().newerEpoch());
+        var floor = Math.max(state.shownEpoch(), state.agents().voters().newerEpoch());
         for (var pod : state.pods()) {
             floor = Math.max(floor, pod.epoch().orElse(0));
         }
@@ -316,7 +316,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
 
     /** Whether its node must have halted an instance for good, as too few others will ever vote for it again. */
     public boolean halted(Instance instance) {
-        return halted(instance, state.surroundings().testimony().sealedConfig());
+        return halted(instance, state.agents().lease().sealedConfig());
     }
 
     /**
@@ -324,7 +324,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
      * to a second before the end, and is heard of a moment later. One that renews seldom may still be about to.
      */
     public boolean outlives(String node) {
-        var voteless = state.surroundings().testimony().votesFreeFor();
+        var voteless = state.surroundings().votesFreeFor();
         var since = voteless.isZero() ? state.downAfter() : voteless.minus(SLACK);
         // A kubelet that the operator could not observe gets the time for one renewal.
         return node(node).filter(n -> n.standing(state.grace()).unseen() && !n.heartbeat().missedFirstRenewal()
@@ -334,7 +334,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
 
     /** Whether it is halted by now, and for good once its licence is sealed. */
     public boolean sealable(Instance instance) {
-        return halted(instance) || halted(instance, state.surroundings().testimony().sealableConfig());
+        return halted(instance) || halted(instance, state.agents().lease().sealableConfig());
     }
 
     /** Whether all that the group may have there is halted once that has lost its votes. */
@@ -356,7 +356,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
      */
     public boolean agentAloneIsLost(ObservedNode node) {
         return state.standing(node.name()) == NodeHealth.APART && node.heartbeat().renewedWithin(state.downAfter())
-                && state.surroundings().testimony().votesFreeFor().compareTo(state.downAfter().plus(AGENT_FOLLOWS)) >= 0
+                && state.surroundings().votesFreeFor().compareTo(state.downAfter().plus(AGENT_FOLLOWS)) >= 0
                 && node.record().filter(r -> r.recovery() == NodeRecord.Recovery.UP)
                         .filter(r -> !r.since().plus(AGENT_FOLLOWS).isAfter(state.now())).isPresent();
     }

@@ -173,16 +173,17 @@ public final class Succession {
 
     /** What starts there would wait for its agent. */
     private static Optional<Refusal> agentless(GroupState state, ObservedNode node) {
-        var testimony = state.surroundings().testimony();
-        return testimony.podHasAgentVolume() && testimony.unavailableAgents().containsKey(node.name())
-                ? Optional.of(Refusal.passing("Start on " + node.name(), "NoAgent", deaf(state, node)
-                        .orElse("The agent on " + node.name()
-                                + " does not report to the operator. Check the pods of the DaemonSet quorate-agent.")))
-                : Optional.empty();
+        var testimony = state.agents();
+        return state.surroundings().podHasAgentVolume()
+                && testimony.availability().unavailable().containsKey(node.name())
+                        ? Optional.of(Refusal.passing("Start on " + node.name(), "NoAgent", deaf(state, node)
+                                .orElse("The agent on " + node.name()
+                                        + " does not report to the operator. Check the pods of the DaemonSet quorate-agent.")))
+                        : Optional.empty();
     }
 
     private static Optional<String> deaf(GroupState state, ObservedNode node) {
-        return Optional.ofNullable(state.surroundings().testimony().unavailableAgents().get(node.name()))
+        return Optional.ofNullable(state.agents().availability().unavailable().get(node.name()))
                 .filter(trouble -> !trouble.isEmpty())
                 .map(trouble -> "The agent on " + node.name() + " cannot accept assignments" + Sentences.detail(trouble)
                         + ".");

@@ -60,7 +60,7 @@ public record Vacancy(String node, Cause cause) {
             return Optional.of(Cause.UNMATCHED);
         }
         if (owner.counted() && facts.agent() == Agents.Presence.MISSING
-                && s.state().surroundings().testimony().podHasAgentVolume()) {
+                && s.state().surroundings().podHasAgentVolume()) {
             return Optional.of(Cause.NO_AGENT);
         }
         return Optional.of(Cause.CANNOT_RUN).filter(_ -> isUseless(s, owner));

@@ -19,16 +19,16 @@ public final class Sealing {
 
     public static List<Step> steps(Situation s) {
         var unproven = Lists.filter(s.record().unsettled(), i -> needsSeal(s, i));
-        return unproven.isEmpty() || s.state().surroundings().testimony().sealRequested()
+        return unproven.isEmpty() || s.state().agents().seal().requested()
                 ? List.of()
-                : List.of(new Step.AskSeal(s.state().surroundings().testimony().sealableConfig().orElseThrow(),
+                : List.of(new Step.AskSeal(s.state().agents().lease().sealableConfig().orElseThrow(),
                         Remedies.names(unproven) + " no longer had enough votes"));
     }
 
     /** Returns whether a new leader does not know yet if the voters can prove the stop on this lost node. */
     public static boolean awaitsVoters(Situation s, ObservedNode node) {
         return s.lost(node.name()) && s.guarded(node)
-                && s.state().surroundings().testimony().lease().votersConnecting();
+                && s.state().agents().seal().votersConnecting();
     }
 
     /**

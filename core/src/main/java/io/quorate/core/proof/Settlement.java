@@ -123,7 +123,7 @@ public final class Settlement {
     private static boolean awaitsKubelet(Situation s, Instance instance) {
         var started = s.pod(instance).filter(p -> Lists.any(p.containers(), ObservedContainer::everStarted))
                 .isPresent();
-        return !s.state().surroundings().testimony().lease().sealedByHolder() && s.outlives(instance.node())
+        return !s.state().agents().lease().sealedByHolder() && s.outlives(instance.node())
                 && (started || !s.silent(instance.node())) && hasTimeToStop(s, instance);
     }
 

@@ -142,7 +142,7 @@ final class Conditions {
 
     /** The agent sees that a container has exited minutes before such a kubelet reports its node as not Ready. */
     private Optional<Condition> unreportedExit(String node) {
-        var exited = s.state().surroundings().testimony().exitedContainers();
+        var exited = s.state().agents().pods().exitedContainers();
         if (exited.isEmpty()) {
             return Optional.empty();
         }

@@ -119,8 +119,9 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
 
     /** The agent reports a pod, as guarded or not, only after the kubelet has mounted its volume. */
     private static boolean awaitsAgent(Situation s) {
-        var agents = s.state().surroundings().testimony();
-        return agents.allAgentsAvailable() && agents.podHasAgentVolume() && agents.unguardedPods().isEmpty()
+        var agents = s.state().agents();
+        return agents.availability().complete() && s.state().surroundings().podHasAgentVolume()
+                && agents.pods().unguarded().isEmpty()
                 && !s.record().withoutVotes()
                 && s.list().size() >= VotingConfig.MIN_VOTERS
                 && Lists.any(s.record().unsettled(),
@@ -155,7 +156,7 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
 
     /** How the agents of its nodes could prove it. */
     private static String votes(Situation s) {
-        var testimony = s.state().surroundings().testimony();
+        var testimony = s.state().agents();
         if (Lists.any(s.record().unsettled(),
                 i -> s.record().guards(i) && !s.guarded(i))) {
             return " Or add SelfFenced to spec.fencing.evidence" + s.state().surroundings().shared().values().stream()
@@ -164,11 +165,11 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
                             + why + ".")
                     .orElse(", so that the agents can prove the stop.");
         }
-        if (!testimony.allAgentsAvailable()) {
-            return testimony.unavailableAgents().isEmpty()
+        if (!testimony.availability().complete()) {
+            return testimony.availability().unavailable().isEmpty()
                     ? ""
                     : " Or repair the agent on "
-                            + String.join(", ", new TreeSet<>(testimony.unavailableAgents().keySet()))
+                            + String.join(", ", new TreeSet<>(testimony.availability().unavailable().keySet()))
                             + ". To find its pod, run `kubectl get pods -A -o wide"
                             + " -l app.kubernetes.io/name=quorate,app.kubernetes.io/component=agent`.";
         }
@@ -180,7 +181,7 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
         if (s.list().size() < VotingConfig.MIN_VOTERS) {
             return " Or add a third node to spec.nodes or spec.quorum.voters, so that the agents can prove the stop.";
         }
-        return testimony.podHasAgentVolume()
+        return s.state().surroundings().podHasAgentVolume()
                 ? ""
                 : " Or delete the pod once. It has no agent volume, so the agent"
                         + " cannot self-fence it; its replacement gets one.";

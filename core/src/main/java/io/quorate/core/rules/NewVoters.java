@@ -31,7 +31,7 @@ public final class NewVoters {
      * reported the pod yet.
      */
     private static boolean isDue(Situation s, String node) {
-        return s.state().surroundings().testimony().votersOutdated() && s.online(node) && s.quorum().yes()
+        return s.state().agents().voters().outdated() && s.online(node) && s.quorum().yes()
                 && !OwnerChange.pending(s) && !Starting.replaced(s) && ClaimReview.underWay(s).isEmpty()
                 && !hasGatedInstance(s);
     }

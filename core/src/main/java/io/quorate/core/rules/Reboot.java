@@ -21,10 +21,10 @@ final class Reboot {
 
     /** Returns whether the node's agent is back and could admit the pod, but the kubelet has not asked it to. */
     static boolean awaitsMountRetry(Situation s, Instance instance, ObservedPod pod) {
-        var agents = s.state().surroundings().testimony();
-        return isDownSinceBoot(instance, pod) && agents.podsWithAgentVolume().contains(pod.uid())
-                && !agents.unavailableAgents().containsKey(instance.node())
-                && agents.unrequestedPods().contains(pod.uid())
+        var agents = s.state().agents();
+        return isDownSinceBoot(instance, pod) && s.state().surroundings().podsWithAgentVolume().contains(pod.uid())
+                && !agents.availability().unavailable().containsKey(instance.node())
+                && agents.pods().unrequested().contains(pod.uid())
                 && (s.holdsVotes() || !s.record().guards(instance))
                 && s.state().workload(instance.resource()) instanceof Workload.Valid workload
                 && REPLACING_KINDS.contains(workload.kind())

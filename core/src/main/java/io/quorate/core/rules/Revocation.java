@@ -32,7 +32,7 @@ public final class Revocation {
 
     /** Returns whether the votes would be revoked if the node's kubelet failed. */
     public static boolean isAvailable(Situation s, ObservedNode node) {
-        return s.declared().failover().revokesVotes() && s.state().surroundings().testimony().lease().revocable()
+        return s.declared().failover().revokesVotes() && s.state().agents().seal().revocable()
                 && s.guarded(node);
     }
 
@@ -74,7 +74,7 @@ public final class Revocation {
 
     /** A seal freezes every pod of the epoch, so it is requested only after the claim is released and all of them are deleted. */
     public static List<Step> steps(Situation s) {
-        if (s.record().held().isPresent() || s.state().surroundings().testimony().sealRequested()
+        if (s.record().held().isPresent() || s.state().agents().seal().requested()
                 || Lists.any(s.record().unsettled(), i -> !s.pod(i).map(ObservedPod::deleted).orElse(true))) {
             return List.of();
         }

@@ -64,7 +64,7 @@ public final class Stopping {
             return Optional.of(
                     "Rebooted: the kubelet delays its next attempt to mount the agent's volume, so a new pod starts sooner");
         }
-        return s.state().surroundings().testimony().revokedPods().contains(pod.uid())
+        return s.state().agents().pods().revoked().contains(pod.uid())
                 ? Optional.of(
                         "Revoked: the agent on its node has stopped it permanently, so its controller must replace it")
                 : Optional.empty();
@@ -119,14 +119,14 @@ public final class Stopping {
     }
 
     private static boolean abandoned(Situation s, Instance instance, String node) {
-        var testimony = s.state().surroundings().testimony();
-        return testimony.podHasAgentVolume() && testimony.unavailableAgents().containsKey(node)
+        var testimony = s.state().agents();
+        return s.state().surroundings().podHasAgentVolume() && testimony.availability().unavailable().containsKey(node)
                 && instance.evidence().filter(e -> !e.time().plus(CLEANED_UP).isAfter(s.state().now())).isPresent();
     }
 
     /** Whether something that is proven stopped is still there: its node's agent may be found to be away. */
     public static boolean lingers(Situation s) {
-        return s.state().surroundings().testimony().podHasAgentVolume()
+        return s.state().surroundings().podHasAgentVolume()
                 && s.state().pods().stream().anyMatch(p -> p.deleted() && !p.forced()
                         && s.record().instance(p.uid()).filter(Instance::settled).isPresent());
     }

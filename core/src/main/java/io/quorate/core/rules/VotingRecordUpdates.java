@@ -25,7 +25,7 @@ final class VotingRecordUpdates {
     private VotingRecordUpdates() {}
 
     static GroupRecord next(Situation s, GroupRecord record) {
-        var observations = s.state().surroundings().testimony();
+        var observations = s.state().agents();
         if (observations.equals(AgentObservations.NONE)) {
             return record;
         }
@@ -34,11 +34,11 @@ final class VotingRecordUpdates {
         if (!claimed || recorded.filter(VotingRecord::isWithdrawn).isPresent()) {
             return record;
         }
-        if (observations.withdrawal().isPresent()
+        if (observations.voters().withdrawal().isPresent()
                 || recorded.filter(voting -> isGuardLost(record, voting, observations)).isPresent()) {
             return record.under(VotingRecord.withdrawn(record.epoch()));
         }
-        return observations.guarded().filter(g -> g.epoch() == record.epoch())
+        return observations.pods().guarded().filter(g -> g.epoch() == record.epoch())
                 .map(reported -> withGuardedPods(s, record, recorded, reported)).orElse(record);
     }
 
@@ -48,13 +48,13 @@ final class VotingRecordUpdates {
      */
     private static boolean isGuardLost(GroupRecord record, VotingRecord voting, AgentObservations observations) {
         return voting.previousConfigs().isEmpty() && record.unsettled().stream().map(Instance::podUid)
-                .anyMatch(pod -> voting.pods().contains(pod) && observations.unguardedPods().contains(pod));
+                .anyMatch(pod -> voting.pods().contains(pod) && observations.pods().unguarded().contains(pod));
     }
 
     static Step writeStep(Situation s, GroupRecord next) {
         return next.mandate().filter(VotingRecord::isWithdrawn).isPresent()
                 ? new Step.WriteRecord(next, Change.WithoutVotes, "The group now runs without self-fencing because "
-                        + s.state().surroundings().testimony().withdrawal().map(VotingRecordUpdates::describe)
+                        + s.state().agents().voters().withdrawal().map(VotingRecordUpdates::describe)
                                 .orElse("the agent on its node no longer guards its pods."))
                 : new Step.WriteRecord(next, Change.Votes,
                         "Self-fencing is active: the agent stops the group's pods if their node loses its votes.");
@@ -96,10 +96,10 @@ final class VotingRecordUpdates {
 
     /** Returns whether the pod has never been bound, and cannot start before the agent has admitted it. */
     private static boolean needsAdmission(Situation s, Instance instance) {
-        var agents = s.state().surroundings().testimony();
+        var agents = s.state().agents();
         return s.pod(instance).filter(pod -> pod.gate() && !pod.deleted()).isPresent()
-                && agents.podsWithAgentVolume().contains(instance.podUid())
-                && !agents.unguardedPods().contains(instance.podUid());
+                && s.state().surroundings().podsWithAgentVolume().contains(instance.podUid())
+                && !agents.pods().unguarded().contains(instance.podUid());
     }
 
     /**
@@ -109,7 +109,7 @@ final class VotingRecordUpdates {
     static Optional<Refusal> awaitedConfirmation(Situation s, Instance instance) {
         var record = s.record();
         var deadline = instance.since().plus(s.state().grace()).plus(s.state().downAfter());
-        var waits = s.state().surroundings().testimony().freshConfig().isPresent() && !record.withoutVotes()
+        var waits = s.state().agents().voters().freshConfig().isPresent() && !record.withoutVotes()
                 && needsAdmission(s, instance) && !record.guards(instance);
         return waits && deadline.isAfter(s.state().now())
                 ? Optional.of(Refusal.until("Start of " + instance.resource(), "Waiting",
@@ -124,10 +124,10 @@ final class VotingRecordUpdates {
      * recorded config, so that it cannot have another one for the new epoch.
      */
     static GroupRecord withNewVoters(Situation s, GroupRecord next) {
-        var agents = s.state().surroundings().testimony();
+        var agents = s.state().agents();
         return s.record().mandate()
-                .filter(voting -> agents.guarded().filter(g -> g.config().equals(voting.config())).isPresent())
-                .flatMap(voting -> agents.freshConfig().map(fresh -> new VotingRecord(next.epoch(),
+                .filter(voting -> agents.pods().guarded().filter(g -> g.config().equals(voting.config())).isPresent())
+                .flatMap(voting -> agents.voters().freshConfig().map(fresh -> new VotingRecord(next.epoch(),
                         Optional.of(new VotingConfig(next.epoch(), fresh.voters(), fresh.timing())), voting.pods(),
                         voting.configs())))
                 .map(next::under).orElse(next);

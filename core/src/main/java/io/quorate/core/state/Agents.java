@@ -2,6 +2,7 @@ package io.quorate.core.state;
 
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.voting.VotingConfig;
+import java.time.Duration;
 import java.util.OptionalLong;
 
 /** The reconciler's interface to the agents on a group's nodes. */
@@ -27,6 +28,11 @@ public interface Agents {
         CONNECTED,
         /** The agent may still be looking for a new leader, or the installation has no agents. */
         UNKNOWN, MISSING
+    }
+
+    /** Returns the time on the monotonic clock by which reports are dated. */
+    default Duration now() {
+        return Duration.ZERO;
     }
 
     Presence presence(String node);

@@ -68,13 +68,15 @@ public record GroupState(Instant now, Duration downAfter, Declaration declared, 
         return Lists.find(pods, p -> p.uid().equals(uid));
     }
 
+    public AgentObservations agents() { return surroundings.testimony(); }
+
     public ObservedNode node(String name) { return nodes.get(name); }
 
     /** What a node is to this group: its other nodes may know of a loss before the Lease tells. */
     public NodeHealth standing(String node) {
         var alone = nodes.get(node).standing(grace());
         return (alone.heard() || alone.unseen()) && !declared.failover().patient()
-                && surroundings.testimony().isolatedNodes().contains(node)
+                && agents().availability().isolatedNodes().contains(node)
                         ? NodeHealth.APART
                         : alone;
     }

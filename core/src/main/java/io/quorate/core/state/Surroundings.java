@@ -1,6 +1,7 @@
 package io.quorate.core.state;
 
 import io.quorate.core.spec.Constraint;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
@@ -19,6 +20,8 @@ import java.util.Set;
  * @param rivals groups of a higher priority that look for a place, too
  * @param relocations moves asked for by hand, oldest first
  * @param testimony what the agents of its nodes say
+ * @param monotonicNow the time at which {@code testimony} was read, from {@link Agents#now}
+ * @param podsWithAgentVolume the UIDs of the group's pods that mount the agent's CSI volume
  * @param shared by pod UID: which of its volumes two nodes can write, and why
  * @param wrong an expression that cannot be evaluated: its field, why, and the remedy
  * @param refusing what takes no new pod at the moment, whoever makes it, in its own words
@@ -26,11 +29,13 @@ import java.util.Set;
  */
 public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Readiness> sufficient,
         Optional<CalendarWindow> window, Map<String, Other> others, List<Rival> rivals, List<Relocation> relocations,
-        AgentObservations testimony, Map<String, String> shared, Optional<String> wrong, Optional<String> refusing,
+        AgentObservations testimony, Duration monotonicNow, Set<String> podsWithAgentVolume, Map<String, String> shared,
+        Optional<String> wrong, Optional<String> refusing,
         Set<String> vitalToControlPlane, NextPods nextPods, PoolNodes pool) {
 
     public static final Surroundings NONE = new Surroundings(Map.of(), Map.of(), Optional.empty(), Map.of(), List.of(),
-            List.of(), AgentObservations.NONE, Map.of(), Optional.empty(), Optional.empty(), Set.of(),
+            List.of(), AgentObservations.NONE, Duration.ZERO, Set.of(), Map.of(), Optional.empty(), Optional.empty(),
+            Set.of(),
             NextPods.UNKNOWN, PoolNodes.NONE);
 
     /**
@@ -110,27 +115,31 @@ public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Read
         vitalToControlPlane = Set.copyOf(vitalToControlPlane);
     }
 
+    public boolean podHasAgentVolume() { return !podsWithAgentVolume.isEmpty(); }
+
+    public Duration votesFreeFor() { return testimony.lease().unrenewedFor(monotonicNow); }
+
     public Other other(String group) { return others.getOrDefault(group, Other.NONE); }
 
     /** With the answers to what the quorum by expression asks; a question that could not be answered is left out of the table. */
     public Surroundings answering(Map<Set<String>, Readiness> verdicts, Optional<String> problem) {
-        return new Surroundings(objects, verdicts, window, others, rivals, relocations, testimony, shared,
+        return new Surroundings(objects, verdicts, window, others, rivals, relocations, testimony, monotonicNow,
+                podsWithAgentVolume, shared,
                 problem.or(() -> wrong), refusing, vitalToControlPlane, nextPods, pool);
     }
 
     public Surroundings withPool(PoolNodes next) {
-        return new Surroundings(objects, sufficient, window, others, rivals, relocations, testimony, shared, wrong,
-                refusing,
-                vitalToControlPlane, nextPods, next);
+        return new Surroundings(objects, sufficient, window, others, rivals, relocations, testimony, monotonicNow,
+                podsWithAgentVolume, shared, wrong, refusing, vitalToControlPlane, nextPods, next);
     }
 
     public Surroundings withOthers(Map<String, Other> next) {
-        return new Surroundings(objects, sufficient, window, next, rivals, relocations, testimony, shared, wrong,
-                refusing, vitalToControlPlane, nextPods, pool);
+        return new Surroundings(objects, sufficient, window, next, rivals, relocations, testimony, monotonicNow,
+                podsWithAgentVolume, shared, wrong, refusing, vitalToControlPlane, nextPods, pool);
     }
 
     public Surroundings withTestimony(AgentObservations next) {
-        return new Surroundings(objects, sufficient, window, others, rivals, relocations, next, shared, wrong, refusing,
-                vitalToControlPlane, nextPods, pool);
+        return new Surroundings(objects, sufficient, window, others, rivals, relocations, next, monotonicNow,
+                podsWithAgentVolume, shared, wrong, refusing, vitalToControlPlane, nextPods, pool);
     }
 }
