@@ -7,13 +7,13 @@ import io.quorate.api.v1alpha1.RelocationSpec;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.cli.access.Spelling;
 import io.quorate.cli.model.GroupView;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Sentences;
 import io.quorate.core.spec.Declaration;
 import io.quorate.observe.policy.Declarations;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A move that a user asks for, judged by the group's status.
@@ -63,7 +63,8 @@ record MoveRequest(ResourceGroup declared, Optional<String> to, Instant until) {
     /** Naming a node overrides its avoidance after failures, and the failover policy Never. */
     private boolean canTakeOver(OwnerStatus owner) {
         return owner.takeOver() != OwnerStatus.TakeOver.Impossible
-                || to.isPresent() && Set.of("Avoided", "FailoverNever").contains(owner.reason());
+                || to.isPresent()
+                        && (Reason.Avoided.matches(owner.reason()) || Reason.FailoverNever.matches(owner.reason()));
     }
 
     String effect() {

@@ -86,7 +86,7 @@ public final class Actor {
             case Step.OpenGate s -> patch(seen, s.pod(), pod -> PodPatch.open(pod, s.node(), s.epoch(), uid));
             case Step.LetPodGo s -> {
                 if (s.pod().forced()) {
-                    detach(seen, s.pod(), s.reason());
+                    s.evidence().ifPresent(evidence -> detach(seen, s.pod(), evidence));
                 }
                 yield removeFinalizer(seen, s.pod());
             }
@@ -100,13 +100,12 @@ public final class Actor {
             case Step.DeletePod s -> delete(seen, s.pod(), OptionalLong.empty());
             case Step.ForceDeletePod s -> {
                 if (!s.pod().held()) {
-                    detach(seen, s.pod(), s.reason());
+                    detach(seen, s.pod(), s.evidence());
                 }
                 yield delete(seen, s.pod(), OptionalLong.of(0));
             }
             case Step.AskFence s -> {
-                api.create(FenceRequest.of(namespace, s.node(), s.machine(), s.covers(), s.priority(),
-                        s.reason()));
+                api.create(FenceRequest.of(namespace, s.node(), s.machine(), s.covers(), s.priority(), s.cause()));
                 yield true;
             }
             case Step.AskSeal s -> {
@@ -176,8 +175,8 @@ public final class Actor {
     }
 
     /** With this step the pod's object goes: no kubelet will take its volumes off its node any more. */
-    private void detach(Observation seen, ObservedPod sight, String proof) {
-        if (proof.equals(Evidence.Kind.SelfFenced.name())) {
+    private void detach(Observation seen, ObservedPod sight, Evidence.Kind evidence) {
+        if (evidence == Evidence.Kind.SelfFenced) {
             unchanged(seen, sight).ifPresent(p -> Attachments.detachAll(api, p));
         }
     }

@@ -7,6 +7,7 @@ import io.quorate.api.v1alpha1.FencingMethodType;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.core.fence.FenceState.Answer;
 import io.quorate.core.fence.FenceState.Attempt;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Machine;
 import io.quorate.core.step.Refusal;
 import io.quorate.port.ApiException;
@@ -105,7 +106,7 @@ public final class FenceActor {
     public Optional<Refusal> trouble(FencingMethod method, Set<String> selected,
             Function<PodSpec, Set<String>> matchingNodes) {
         var trial = FenceRequest.of(namespace, "quorate-trial", new Machine("", "", "", "", "none"), Set.of("none"), 0,
-                "Trial");
+                Reason.Trial);
         trial.getMetadata().setUid("trial");
         try {
             return switch (method.getSpec().type()) {
@@ -122,14 +123,15 @@ public final class FenceActor {
             }
             if (e.getMessage().contains(JOB_POLICY)) {
                 // The policy's message names the remedy.
-                return refuse("Forbidden", e.getMessage());
+                return refuse(Reason.Forbidden, e.getMessage());
             }
             return e.code() == HttpURLConnection.HTTP_FORBIDDEN
-                    ? refuse("Forbidden", e.getMessage() + "; to allow the request, " + (method.getSpec().job() != null
-                            ? "check the RBAC permissions and resource quotas in namespace " + namespace
-                            : "grant get, create and delete on that kind in a ClusterRole with the label"
-                                    + " quorate.io/remediation: \"true\""))
-                    : refuse("Refused", e.getMessage() + "; correct the template");
+                    ? refuse(Reason.Forbidden,
+                            e.getMessage() + "; to allow the request, " + (method.getSpec().job() != null
+                                    ? "check the RBAC permissions and resource quotas in namespace " + namespace
+                                    : "grant get, create and delete on that kind in a ClusterRole with the label"
+                                            + " quorate.io/remediation: \"true\""))
+                    : refuse(Reason.Refused, e.getMessage() + "; correct the template");
         }
     }
 
@@ -138,7 +140,7 @@ public final class FenceActor {
         return method.getSpec().type() == FencingMethodType.RemediationTemplate ? Remediation.hint(method) : "";
     }
 
-    static Optional<Refusal> refuse(String reason, String message) {
+    static Optional<Refusal> refuse(Reason reason, String message) {
         return Optional.of(Refusal.of("Fence", reason, message));
     }
 

@@ -6,6 +6,7 @@ import io.quorate.api.v1alpha1.MachineSpec;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.NodeFenceSpec;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Machine;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -29,7 +30,7 @@ public final class FenceRequest {
 
     /** Of the operator of that namespace, which alone carries it out. */
     static NodeFence of(String operator, String node, Machine machine, Set<String> covers, int priority,
-            String reason) {
+            Reason reason) {
         var fence = fence(node, machine, covers, priority, reason, null);
         fence.getMetadata().getLabels().put(Names.OPERATOR_LABEL, operator);
         return fence;
@@ -37,15 +38,15 @@ public final class FenceRequest {
 
     /** Of a person who says that the boot has ended. */
     public static NodeFence attested(String node, Machine machine, Set<String> covers, AttestationSpec attestation) {
-        return fence(node, machine, covers, 0, "Attested", attestation);
+        return fence(node, machine, covers, 0, Reason.Attested, attestation);
     }
 
-    private static NodeFence fence(String node, Machine machine, Set<String> covers, int priority, String reason,
+    private static NodeFence fence(String node, Machine machine, Set<String> covers, int priority, Reason reason,
             AttestationSpec attestation) {
         var sorted = new TreeSet<>(covers);
         var named = new ObjectMetaBuilder();
         if (attestation == null) {
-            named.withName(node + "." + digest(machine + " " + sorted + (reason.equals("StopOverdue") ? reason : "")));
+            named.withName(node + "." + digest(machine + " " + sorted + (reason == Reason.StopOverdue ? reason : "")));
         } else {
             named.withGenerateName(node + ".word-");
         }
@@ -53,7 +54,7 @@ public final class FenceRequest {
         fence.setMetadata(named.withLabels(new HashMap<>(Map.of("app.kubernetes.io/managed-by", "quorate"))).build());
         fence.setSpec(new NodeFenceSpec(node, machine.bootId(), new MachineSpec(machine.nodeUid(),
                 machine.systemUuid(), machine.machineId(), machine.providerId()), List.copyOf(sorted),
-                reason, priority == 0 ? null : priority, attestation));
+                reason.name(), priority == 0 ? null : priority, attestation));
         return fence;
     }
 

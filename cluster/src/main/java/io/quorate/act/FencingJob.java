@@ -26,6 +26,7 @@ import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.NodeFenceStatus;
 import io.quorate.core.fence.FenceState.Answer;
 import io.quorate.core.fence.FenceState.Attempt;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.step.Refusal;
 import io.quorate.port.FencingApi;
 import java.time.Duration;
@@ -195,18 +196,18 @@ final class FencingJob {
         var wanted = method.getSpec().job().podTemplate();
         var template = api.podTemplate(namespace, wanted).map(PodTemplate::getTemplate);
         if (template.isEmpty()) {
-            return FenceActor.refuse("TemplateMissing", missing(wanted));
+            return FenceActor.refuse(Reason.TemplateMissing, missing(wanted));
         }
         api.rehearse(job(trial, name(trial, method, 1), wanted, Duration.ofHours(1), told(trial, Optional.empty(),
                 Set.of(), template.get())));
         var hosts = matchingNodes.apply(template.get().getSpec());
         var what = "PodTemplate " + namespace + "/" + wanted;
         if (hosts.isEmpty()) {
-            return FenceActor.refuse("NowhereToRun",
+            return FenceActor.refuse(Reason.NowhereToRun,
                     what + " matches no node; correct its nodeSelector, nodeAffinity or nodeName, or label a node");
         }
         return hosts.size() == 1 && hosts.equals(selected)
-                ? FenceActor.refuse("NowhereToRun", what + " restricts the Job to " + hosts.iterator().next()
+                ? FenceActor.refuse(Reason.NowhereToRun, what + " restricts the Job to " + hosts.iterator().next()
                         + ", which is the node to be fenced; allow the Job to run on another node")
                 : Optional.empty();
     }

@@ -9,6 +9,7 @@ import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.RemediationTemplateSpec;
 import io.quorate.core.fence.FenceState.Answer;
 import io.quorate.core.fence.FenceState.Attempt;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.step.Refusal;
 import io.quorate.observe.node.Nodes;
 import io.quorate.port.ApiException;
@@ -138,7 +139,7 @@ final class Remediation {
         var wanted = method.getSpec().remediationTemplate();
         var template = api.object(wanted.apiVersion(), wanted.kind(), wanted.namespace(), wanted.name());
         if (template.isEmpty()) {
-            return FenceActor.refuse("TemplateMissing", missing(wanted));
+            return FenceActor.refuse(Reason.TemplateMissing, missing(wanted));
         }
         // Whether such objects may be read shows only when one is: there need not be any.
         objects(trial, wanted);

@@ -8,6 +8,8 @@ import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.core.Planner;
 import io.quorate.core.forecast.Baseline;
 import io.quorate.core.forecast.Forecast;
+import io.quorate.core.reason.Reason;
+import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
 import io.quorate.core.state.Agents;
 import io.quorate.core.state.GroupState;
@@ -50,7 +52,8 @@ public final class ForecastReading {
     /** The operator's own setting does not matter, because a node is either online or has been lost for good. */
     private static final Duration DOWN_AFTER = Duration.ofSeconds(12);
     /** The reasons of {@code ReadyToFailOver} that rest on what only the operator knows. */
-    private static final Set<String> OPERATOR_FINDINGS = Set.of("PodRefused", "ReconcileFailed", "Starting");
+    private static final Set<Reason> OPERATOR_FINDINGS = Set.of(Reason.PodRefused, Reason.ReconcileFailed,
+            Reason.Starting);
 
     private final ClusterSnapshot cluster;
     private final Observer observer;
@@ -113,7 +116,7 @@ public final class ForecastReading {
         owners.forEach(
                 owner -> seen.computeIfPresent(owner.node(), (_, node) -> asReported(node, owner, observed.grace())));
         var agentless = owners.stream().filter(
-                owner -> "NoAgent".equals(owner.reason()) || !agents.getOrDefault(owner.node(), agents.isEmpty()))
+                owner -> Reason.NoAgent.matches(owner.reason()) || !agents.getOrDefault(owner.node(), agents.isEmpty()))
                 .collect(Collectors.toMap(OwnerStatus::node, _ -> ""));
         var around = observed.surroundings();
         UnaryOperator<GroupState> answer = state -> quorums.answered(state, group, nodes);
@@ -130,7 +133,8 @@ public final class ForecastReading {
         }
         return new ObservedNode(node.name(), node.exists(), node.machine(), new Heartbeat.Heard(Duration.ZERO),
                 node.ready(), Duration.ZERO, node.cordoned(),
-                Optional.of("a remediation").filter(_ -> "Remediation".equals(owner.reason())), node.outOfService(),
+                Optional.of("a remediation").filter(_ -> Reason.Remediation.matches(owner.reason())),
+                node.outOfService(),
                 node.room(), node.fences(), node.fencer(), node.record());
     }
 
@@ -141,9 +145,10 @@ public final class ForecastReading {
         return condition(status, "Ready").filter(ready -> !ready.getStatus().equals("True"))
                 .or(() -> condition(status, "Quorate").filter(quorate -> quorate.getStatus().equals("Unknown")))
                 .map(c -> "It is not healthy now (" + c.getReason() + ").")
-                .or(() -> status.owners().stream().filter(owner -> "Unproven".equals(owner.reason())).findFirst()
+                .or(() -> status.owners().stream().filter(owner -> Reason.Unproven.matches(owner.reason())).findFirst()
                         .map(OwnerStatus::message))
-                .or(() -> condition(status, "ReadyToFailOver").filter(c -> OPERATOR_FINDINGS.contains(c.getReason()))
+                .or(() -> condition(status, "ReadyToFailOver")
+                        .filter(c -> Reason.parse(c.getReason()).filter(OPERATOR_FINDINGS::contains).isPresent())
                         .map(Condition::getMessage));
     }
 
@@ -157,9 +162,9 @@ public final class ForecastReading {
         var sameOwners = report.owners().stream().allMatch(own -> reported.containsKey(own.node())
                 && own.barred() == (reported.get(own.node()).takeOver() == OwnerStatus.TakeOver.Impossible));
         var promise = condition(status, "ReadyToFailOver");
-        var own = report.condition("ReadyToFailOver");
-        var sameProof = promise.stream().noneMatch(c -> c.getStatus().equals("True") && own.reason().equals("NoFencing")
-                || c.getReason().equals("NoFencing") && own.answer() != Report.Answer.FALSE);
+        var own = report.condition(ConditionType.ReadyToFailOver);
+        var sameProof = promise.stream().noneMatch(c -> c.getStatus().equals("True") && own.reason() == Reason.NoFencing
+                || Reason.NoFencing.matches(c.getReason()) && own.answer() != Report.Answer.FALSE);
         return sameOwners && sameProof && report.activeNode().equals(Optional.ofNullable(status.activeNode()))
                 ? Optional.empty()
                 : Optional.of(

@@ -1,5 +1,6 @@
 package io.quorate.observe;
 
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Workload;
 import io.quorate.core.state.NextPods;
 import io.quorate.port.ApiException;
@@ -47,7 +48,7 @@ public final class OptionalReads {
     /** Adds a risk that prevents planned moves if an input is missing. */
     NextPods qualify(NextPods nextPods) {
         return error
-                .map(_ -> new NextPods(nextPods.requests(), List.of(new NextPods.Risk(NextPods.Reason.ReconcileFailed,
+                .map(_ -> new NextPods(nextPods.requests(), List.of(new NextPods.Risk(Reason.ReconcileFailed,
                         "Quorate cannot read everything that the group depends on.")), nextPods.scheduled()))
                 .orElse(nextPods);
     }

@@ -3,6 +3,7 @@ package io.quorate.observe;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Allocation;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Evidence;
@@ -96,7 +97,7 @@ final class Rivals {
                 && !says(group, c -> c.getType().equals("Quorate") && c.getStatus().equals("False"))
                 // Who only waits for the evidence has it when this group has.
                 && !says(group, c -> c.getType().equals("Stalled") && c.getStatus().equals("True")
-                        && !c.getReason().equals("FenceNeeded"));
+                        && !Reason.FenceNeeded.matches(c.getReason()));
     }
 
     private static boolean says(ResourceGroup group, Predicate<Condition> condition) {

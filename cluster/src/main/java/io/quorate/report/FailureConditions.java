@@ -1,10 +1,11 @@
 package io.quorate.report;
 
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Sentences;
+import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
 import io.quorate.core.report.Report.Answer;
 import io.quorate.core.report.Report.Condition;
-import io.quorate.core.state.NextPods;
 import io.quorate.core.step.Step;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,31 +13,29 @@ import java.util.stream.Stream;
 /** Overrides the conditions of a group whose reconciliation fails, so that its status promises nothing that Quorate cannot do. */
 public final class FailureConditions {
 
-    static final String WRITE_REFUSED = "WriteRefused";
-
     private FailureConditions() {}
 
     /** Reports a step that the API server rejects. */
     public static Report writeRefused(Report report, Step step, String error) {
         var message = "The API server rejected " + describe(step) + ": " + error;
         return report.withConditions(report.conditions().stream().map(c -> switch (c.type()) {
-            case "Ready" -> new Condition(c.type(), Answer.FALSE, WRITE_REFUSED, message);
-            case "Stalled" -> new Condition(c.type(), Answer.TRUE, WRITE_REFUSED, message);
-            case "ReadyToFailOver" ->
-                c.answer() == Answer.FALSE ? c : new Condition(c.type(), Answer.FALSE, WRITE_REFUSED, message);
+            case Ready -> c.type().no(Reason.WriteRefused, message);
+            case Stalled -> c.type().yes(Reason.WriteRefused, message);
+            case ReadyToFailOver ->
+                c.answer() == Answer.FALSE ? c : c.type().no(Reason.WriteRefused, message);
             default -> c;
         }).toList());
     }
 
     /** Reports that the plan lacks an input. A group that is stalled anyway keeps that reason, whose message has the remedy. */
     public static Report readFailed(Report report, String error) {
-        var stalled = report.condition("Stalled").answer() == Answer.TRUE;
+        var stalled = report.condition(ConditionType.Stalled).answer() == Answer.TRUE;
         var message = "Quorate cannot read everything that the group depends on: " + error;
         return report.withConditions(report.conditions().stream().map(c -> switch (c.type()) {
-            case "Ready", "Stalled" -> stalled
+            case Ready, Stalled -> stalled
                     ? new Condition(c.type(), c.answer(), c.reason(), Sentences.join(c.message(), message))
                     : failed(c.type(), message);
-            case "ReadyToFailOver" -> failed(c.type(), message);
+            case ReadyToFailOver -> failed(c.type(), message);
             default -> c;
         }).toList());
     }
@@ -45,14 +44,15 @@ public final class FailureConditions {
     static List<Condition> unknown(String error) {
         var message = "Quorate cannot reconcile the group, so its status may be out of date and it does not fail over: "
                 + error;
-        return Stream.of("Ready", "Quorate", "Active", "Exclusive", "Stalled", "ReadyToFailOver")
+        return Stream
+                .of(ConditionType.Ready, ConditionType.Quorate, ConditionType.Active, ConditionType.Exclusive,
+                        ConditionType.Stalled, ConditionType.ReadyToFailOver)
                 .map(type -> failed(type, message)).toList();
     }
 
-    private static Condition failed(String type, String message) {
-        return new Condition(type, type.equals("Stalled") ? Answer.TRUE : Answer.UNKNOWN,
-                NextPods.Reason.ReconcileFailed.name(),
-                message);
+    private static Condition failed(ConditionType type, String message) {
+        return new Condition(type, type == ConditionType.Stalled ? Answer.TRUE : Answer.UNKNOWN,
+                Reason.ReconcileFailed, message);
     }
 
     private static String describe(Step step) {

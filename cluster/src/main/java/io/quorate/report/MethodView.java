@@ -21,7 +21,8 @@ public final class MethodView {
     public static FencingMethodStatus of(FencingMethod method, int nodes, Optional<Refusal> trouble, String hint,
             Instant now) {
         var ready = trouble
-                .map(t -> new ConditionBuilder().withStatus("False").withReason(t.reason()).withMessage(t.message()))
+                .map(t -> new ConditionBuilder().withStatus("False").withReason(t.reason().name())
+                        .withMessage(t.message()))
                 .orElseGet(() -> new ConditionBuilder().withStatus("True").withMessage(hint)
                         .withReason(switch (method.getSpec().type()) {
                             case Job, RemediationTemplate -> "TemplateFound";

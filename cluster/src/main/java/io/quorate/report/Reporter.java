@@ -1,5 +1,6 @@
 package io.quorate.report;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.quorate.api.v1alpha1.HeldPod;
@@ -8,11 +9,10 @@ import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.core.owners.Relocations.Phase;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Decision;
+import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
-import io.quorate.core.report.Report.Answer;
-import io.quorate.core.report.Report.Condition;
-import io.quorate.core.state.NodeHealth;
 import io.quorate.observe.Observation;
 import io.quorate.port.Api;
 import java.time.Clock;
@@ -24,11 +24,6 @@ import java.util.Set;
 
 /** The one place that writes a status: compares, and writes once, under the version the group was read at. */
 public final class Reporter {
-
-    /** Reasons of {@code Ready} that a person should hear of. */
-    private static final Set<String> GRAVE = Set.of("FenceNeeded", "InvalidWorkload", "RecordUnreadable",
-            "SpecUnreadable", "Contradiction", "AllOwnersAvoided", "VotesMissing", "InvalidExpression",
-            "OwnersPending", "InvalidWindow", "PodRefused", "OwnersGone", "StartLoop", "SeveralPods");
 
     private final Api api;
     private final Clock clock;
@@ -70,13 +65,12 @@ public final class Reporter {
 
     /** Whether the group was told to be ready. */
     public static boolean saysReady(ResourceGroup group) {
-        return Optional.ofNullable(group.getStatus()).map(ResourceGroupStatus::conditions).orElse(List.of()).stream()
-                .anyMatch(c -> "Ready".equals(c.getType()) && "True".equals(c.getStatus()));
+        return ready(group.getStatus()).filter(c -> "True".equals(c.getStatus())).isPresent();
     }
 
     /** Reports that the API server rejects a write for a group that has not been planned yet. */
     public void refused(ResourceGroup group, String why) {
-        stalled(group, FailureConditions.WRITE_REFUSED, "The API server rejected the operator's next write: " + why);
+        stalled(group, Reason.WriteRefused, "The API server rejected the operator's next write: " + why);
     }
 
     /** Reports that no plan can be computed for the group. */
@@ -99,21 +93,21 @@ public final class Reporter {
 
     /** Tells that nothing is decided about a group that this version cannot read. */
     public void unreadable(ResourceGroup group, String why) {
-        stalled(group, "SpecUnreadable", why
+        stalled(group, Reason.SpecUnreadable, why
                 + "; Quorate does not manage this group, and its running pods keep running. To resume, "
                 + Events.TO_BE_READ);
     }
 
-    private void stalled(ResourceGroup group, String reason, String message) {
-        write(StatusView.with(List.of(new Condition("Stalled", Answer.TRUE, reason, message),
-                new Condition("Ready", Answer.FALSE, reason, message)), group, clock.instant()), group);
+    private void stalled(ResourceGroup group, Reason reason, String message) {
+        write(StatusView.with(List.of(ConditionType.Stalled.yes(reason, message),
+                ConditionType.Ready.no(reason, message)), group, clock.instant()), group);
     }
 
     boolean tell(Report report, ResourceGroup group) {
         var moves = CompletedMoves.since(group, report);
         // The summary of a move also says that the group is active again.
         var written = write(StatusView.of(report, group, clock.instant()), group,
-                moves.isEmpty() ? Set.of() : Set.of("Active"));
+                moves.isEmpty() ? Set.of() : Set.of(Reason.Active));
         if (written) {
             FailoverMeter.count(report, group);
             moves.forEach(move -> events.tell(group, move.action() == Decision.Action.Failover,
@@ -127,7 +121,7 @@ public final class Reporter {
     }
 
     /** @param reported the reasons of Ready that need no event, because another event covers them */
-    private boolean write(ResourceGroupStatus next, ResourceGroup group, Set<String> reported) {
+    private boolean write(ResourceGroupStatus next, ResourceGroup group, Set<Reason> reported) {
         if (next.equals(group.getStatus())) {
             return false;
         }
@@ -145,24 +139,28 @@ public final class Reporter {
     /** Owners that do not exist. */
     private static List<String> missing(ResourceGroupStatus status) {
         return Optional.ofNullable(status.owners()).orElse(List.of()).stream()
-                .filter(o -> NodeHealth.NO_NODE.reason().equals(o.reason())).map(OwnerStatus::node).toList();
+                .filter(o -> Reason.NodeMissing.matches(o.reason())).map(OwnerStatus::node).toList();
     }
 
     private void announce(ResourceGroupStatus before, ResourceGroupStatus next, ResourceGroup group,
-            Set<String> reported) {
+            Set<Reason> reported) {
         var missing = new ArrayList<>(missing(next));
         missing.removeAll(Optional.ofNullable(before).map(Reporter::missing).orElse(List.of()));
         if (!missing.isEmpty() && group.getSpec().nodes() != null) {
             events.tell(group, true, "OwnerMissing", "spec.nodes lists " + String.join(" and ", missing) + ", but the"
                     + " cluster has no such node; correct spec.nodes or add the node");
         }
-        var was = Optional.ofNullable(before).map(ResourceGroupStatus::conditions).orElse(List.of()).stream()
-                .filter(c -> "Ready".equals(c.getType())).map(c -> c.getReason()).filter(Objects::nonNull)
-                .findFirst();
-        next.conditions().stream().filter(c -> c.getType().equals("Ready") && !was.equals(Optional.of(c.getReason())))
-                .filter(c -> !reported.contains(c.getReason())).findFirst()
-                .ifPresent(c -> events.tell(group, GRAVE.contains(c.getReason()) || isStalled(next), c.getReason(),
-                        c.getMessage()));
+        var ready = ready(next).orElseThrow();
+        var reason = Reason.valueOf(ready.getReason());
+        if (!reported.contains(reason) && ready(before).filter(c -> reason.matches(c.getReason())).isEmpty()) {
+            events.tell(group, reason.severity() != Reason.Severity.INFO || isStalled(next), reason.name(),
+                    ready.getMessage());
+        }
+    }
+
+    private static Optional<Condition> ready(ResourceGroupStatus status) {
+        return Optional.ofNullable(status).map(ResourceGroupStatus::conditions).orElse(List.of()).stream()
+                .filter(c -> "Ready".equals(c.getType())).findFirst();
     }
 
     private static boolean isStalled(ResourceGroupStatus status) {

@@ -9,7 +9,7 @@ import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.QuorumStatus;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
-import io.quorate.core.state.NextPods;
+import io.quorate.core.reason.Reason;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -106,7 +106,7 @@ public final class StatusGauges {
             case "Ready", "Quorate", Names.OWNERS_SELECTED -> !c.getStatus().equals("True");
             case "Stalled" -> c.getStatus().equals("True");
             case "ReadyToFailOver" ->
-                active && (c.getStatus().equals("False") || NextPods.Reason.PodRefused.name().equals(c.getReason()));
+                active && (c.getStatus().equals("False") || Reason.PodRefused.matches(c.getReason()));
             default -> false;
         });
     }

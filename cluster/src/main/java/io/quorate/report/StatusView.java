@@ -38,7 +38,7 @@ final class StatusView {
 
     static ResourceGroupStatus of(Report report, ResourceGroup group, Instant now) {
         var quorum = report.quorum();
-        var rule = QuorumRule.valueOf(quorum.rule().title());
+        var rule = QuorumRule.valueOf(quorum.rule().reason().name());
         var before = Optional.ofNullable(group.getStatus()).map(ResourceGroupStatus::conditions).orElse(List.of());
         var generation = group.getMetadata().getGeneration();
         return new ResourceGroupStatus(generation, report.activeNode().orElse(null),
@@ -48,7 +48,8 @@ final class StatusView {
                 new QuorumStatus(rule, quorum.online(), quorum.of(), quorum.needed(), margin(quorum), quorum.summary()),
                 report.owners().stream().map(o -> owner(o, report.avoided())).toList(),
                 report.resources().stream()
-                        .map(i -> new ResourceStatus(i.resource(), ResourceStatus.State.valueOf(i.state()), i.pod(),
+                        .map(i -> new ResourceStatus(i.resource(), ResourceStatus.State.valueOf(i.state().name()),
+                                i.pod(),
                                 i.podUid(), i.reason(), i.message()))
                         .toList(),
                 report.doubts().stream().limit(DOUBTS).map(StatusView::doubt).toList(),
@@ -65,7 +66,7 @@ final class StatusView {
     static ResourceGroupStatus with(List<Report.Condition> said, ResourceGroup group, Instant now) {
         var status = Optional.ofNullable(group.getStatus()).orElse(ResourceGroupStatus.EMPTY);
         var before = Optional.ofNullable(status.conditions()).orElse(List.of());
-        var types = said.stream().map(Report.Condition::type).toList();
+        var types = said.stream().map(c -> c.type().name()).toList();
         return status.withObservedGeneration(group.getMetadata().getGeneration())
                 .withConditions(Stream.concat(before.stream().filter(c -> !types.contains(c.getType())),
                         said.stream().map(c -> condition(c, group.getMetadata().getGeneration(), before, now)))
@@ -78,7 +79,7 @@ final class StatusView {
                     case ACTIVE -> OwnerStatus.TakeOver.Active;
                     case READY -> OwnerStatus.TakeOver.Ready;
                     case DELAYED, IMPOSSIBLE -> OwnerStatus.TakeOver.Impossible;
-                }, owner.reason(), owner.message(), avoided.stream().filter(a -> a.node().equals(owner.node()))
+                }, owner.reason().name(), owner.message(), avoided.stream().filter(a -> a.node().equals(owner.node()))
                         .map(a -> a.until().truncatedTo(ChronoUnit.SECONDS).toString()).findFirst().orElse(null));
     }
 
@@ -99,8 +100,9 @@ final class StatusView {
             case FALSE -> "False";
             case UNKNOWN -> "Unknown";
         };
-        return Transition.dated(new ConditionBuilder().withType(next.type()).withStatus(status)
-                .withReason(next.reason()).withMessage(next.message()).withObservedGeneration(generation).build(),
+        return Transition.dated(new ConditionBuilder().withType(next.type().name()).withStatus(status)
+                .withReason(next.reason().name()).withMessage(next.message()).withObservedGeneration(generation)
+                .build(),
                 before, now);
     }
 }

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.core.record.Evidence;
 import io.quorate.core.state.Agents;
 import io.quorate.core.state.ObservedPod;
 import io.quorate.core.step.Step;
@@ -112,8 +113,8 @@ class ActorTest {
 
         // Somebody else may have deleted what is held.
         actor.take(held
-                ? new Step.LetPodGo(sight(version, true), "SelfFenced")
-                : new Step.ForceDeletePod(sight(version), "SelfFenced"), seen);
+                ? new Step.LetPodGo(sight(version, true), Optional.of(Evidence.Kind.SelfFenced))
+                : new Step.ForceDeletePod(sight(version), Evidence.Kind.SelfFenced), seen);
 
         assertThat(client.storage().v1().volumeAttachments().list().getItems())
                 .extracting(a -> a.getMetadata().getName()).containsExactly("csi-other");

@@ -12,12 +12,14 @@ import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.core.Planner;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Allocation;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Machine;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.record.Workload;
+import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
 import io.quorate.core.spec.Constraint;
 import io.quorate.core.spec.Resource;
@@ -147,12 +149,12 @@ class ObserverTest {
         assertThat(plan.steps()).isEmpty();
         assertThat(plan.report().epoch()).isEqualTo(4);
         assertThat(plan.lookAgain()).contains(Duration.ofSeconds(15));
-        assertThat(plan.report().condition("Stalled")).returns(Report.Answer.TRUE, Report.Condition::answer)
-                .returns("RecordUnreadable", Report.Condition::reason)
+        assertThat(plan.report().condition(ConditionType.Stalled)).returns(Report.Answer.TRUE, Report.Condition::answer)
+                .returns(Reason.RecordUnreadable, Report.Condition::reason)
                 .satisfies(c -> assertThat(c.message()).contains("ConfigMap quorate-system/node-w2",
                         "recovery 'sideways' is not one of up, down", "ConfigMap quorate-system/node-w3",
                         "data.schema is missing", "Restore the record's previous content"));
-        assertThat(plan.report().condition("Ready").answer()).isEqualTo(Report.Answer.FALSE);
+        assertThat(plan.report().condition(ConditionType.Ready).answer()).isEqualTo(Report.Answer.FALSE);
     }
 
     @Test

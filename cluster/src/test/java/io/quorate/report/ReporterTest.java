@@ -10,9 +10,11 @@ import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.core.owners.Owner;
 import io.quorate.core.owners.Quorum;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Avoidance;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Machine;
+import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
 import io.quorate.core.spec.QuorumPolicy;
 import io.quorate.fixture.Manifests;
@@ -53,17 +55,18 @@ class ReporterTest {
 
     private static Report report(Quorum quorum, Report.Answer ready, String reason, String message) {
         return new Report(Optional.of("w1"), 7, quorum,
-                List.of(new Owner("w1", true, Owner.TakeOver.ACTIVE, "Claimed", ""),
-                        new Owner("w2", false, Owner.TakeOver.IMPOSSIBLE, "NodeSilent", "Lease silent")),
+                List.of(new Owner("w1", true, Owner.TakeOver.ACTIVE, Reason.Claimed, ""),
+                        new Owner("w2", false, Owner.TakeOver.IMPOSSIBLE, Reason.NodeSilent, "Lease silent")),
                 List.of(new Avoidance("w2", Instant.parse("2026-11-23T12:00:00.5Z"), "Unschedulable")),
-                List.of(new Report.Shown("main", "Ready", "db-0", "u1", "", "")),
+                List.of(new Report.Shown("main", Report.State.Ready, "db-0", "u1", "", "")),
                 List.of(new Report.Doubt(new Instance("main", "u0", "db-1", "w2", new Machine("", "", "", "", "boot-1"),
                         6,
                         Instance.State.ADMITTED, Instant.EPOCH, Optional.empty(), 0, Optional.empty(), Optional.empty(),
                         Optional.empty()), List.of("StopProof"), Optional.of("w2.1f0a"))),
                 List.of(), List.of(),
-                Optional.empty(), List.of(new Report.Condition("Ready", ready, reason, message),
-                        new Report.Condition("Quorate", Report.Answer.UNKNOWN, "VotesUndecided", "")),
+                Optional.empty(),
+                List.of(new Report.Condition(ConditionType.Ready, ready, Reason.valueOf(reason), message),
+                        new Report.Condition(ConditionType.Quorate, Report.Answer.UNKNOWN, Reason.VotesUndecided, "")),
                 Optional.of("w2"), List.of());
     }
 

@@ -31,8 +31,7 @@ class CorpusWordsTest {
     /**
      * Said of a pod at the gate, see ReportTest; the others are words that nobody is told.
      */
-    private static final Set<String> ELSEWHERE = Set.of("Gated", "None", "Online",
-            "memory|ephemeral-storage|hugepages-.*");
+    private static final Set<String> ELSEWHERE = Set.of("Gated", "Online", "memory|ephemeral-storage|hugepages-.*");
 
     @Test
     void there_are_at_least_two_hundred_situations() {
@@ -44,10 +43,10 @@ class CorpusWordsTest {
         var said = files(CORPUS, "then.yaml").map(f -> text(f).replace("\\\"", "\""))
                 .collect(Collectors.joining());
         // Votes have no situations yet: what they say is said of settings. A forecast is about several groups: see ForecastTest.
-        var sources = files(CORE, ".java")
+        var sources = files(CORE, ".java").filter(f -> !f.startsWith(CORE.resolve("reason")))
                 .filter(f -> !f.startsWith(CORE.resolve("voting")) && !f.startsWith(CORE.resolve("forecast"))).toList();
         assertThat(sources).hasSizeGreaterThan(80);
-        assertThat(sources.stream().flatMap(f -> TEXT.matcher(bare(text(f))).results())
+        assertThat(sources.stream().flatMap(f -> TEXT.matcher(withQuotedReasons(bare(text(f)))).results())
                 .map(m -> m.group(1).replace("\\\"", "\"").strip()).filter(t -> t.length() > 3)
                 .filter(t -> !ELSEWHERE.contains(t)).filter(t -> !says(said, t)))
                 .as("no then.yaml says this").isEmpty();
@@ -102,6 +101,11 @@ class CorpusWordsTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Each reason that a source file uses must occur in the corpus, like its texts. */
+    private static String withQuotedReasons(String source) {
+        return source.replaceAll("\\bReason\\.(?!Severity)([A-Z]\\w+)", "\"$1\"");
     }
 
     /** Without comments. */

@@ -9,6 +9,7 @@ import io.quorate.core.SmallWorld.Spot;
 import io.quorate.core.SmallWorld.Start;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.NodeRecord;
+import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
 import io.quorate.core.spec.QuorumPolicy;
 import io.quorate.core.state.GroupState;
@@ -139,7 +140,7 @@ class FailoverStoryTest {
     }
 
     private static String told(Report report) {
-        var ready = report.condition("Ready");
+        var ready = report.condition(ConditionType.Ready);
         return "Ready=" + ready.answer() + " " + ready.reason() + ", " + ready.message();
     }
 

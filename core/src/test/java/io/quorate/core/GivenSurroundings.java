@@ -1,6 +1,7 @@
 package io.quorate.core;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.state.NextPods;
 import io.quorate.core.state.PoolNodes;
 import io.quorate.core.state.Surroundings;
@@ -52,7 +53,7 @@ final class GivenSurroundings {
                         .collect(Collectors.toMap(Map.Entry::getKey, e -> Given.amounts(e.getValue().asText()))),
                 Stream.concat(Given.texts(next.path("unverified")).stream().map(NextPods::unverified),
                         Given.texts(next.path("unreadable")).stream()
-                                .map(why -> new NextPods.Risk(NextPods.Reason.ReconcileFailed, why)))
+                                .map(why -> new NextPods.Risk(Reason.ReconcileFailed, why)))
                         .toList(),
                 Set.copyOf(Given.texts(next.path("scheduled"))));
     }

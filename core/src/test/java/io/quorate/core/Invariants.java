@@ -1,11 +1,13 @@
 package io.quorate.core;
 
 import io.quorate.core.owners.Quorum;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.VotingRecord;
+import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
 import io.quorate.core.state.AgentObservations;
 import io.quorate.core.state.GroupState;
@@ -83,7 +85,7 @@ final class Invariants {
         // A Node object that a provider deletes is gone only later.
         var deletedLater = state.declared().accepts(Evidence.Kind.NodeDeleted);
         return Planner.plan(lost).refusals().stream().filter(r -> r.what().equals("Failover from " + active))
-                .filter(r -> !deletedLater || !r.reason().equals("EvidenceMissing")).toList();
+                .filter(r -> !deletedLater || r.reason() != Reason.EvidenceMissing).toList();
     }
 
     private boolean waits(Instance instance) {
@@ -91,7 +93,7 @@ final class Invariants {
     }
 
     private static boolean says(Plan plan, String condition) {
-        return plan.report().condition(condition).answer() == Report.Answer.TRUE;
+        return plan.report().condition(ConditionType.valueOf(condition)).answer() == Report.Answer.TRUE;
     }
 
     /** May run, and the record does not know it. */

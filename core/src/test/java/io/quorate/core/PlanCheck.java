@@ -3,9 +3,11 @@ package io.quorate.core;
 import io.quorate.core.PlainRules.OwnerIs;
 import io.quorate.core.SmallWorld.InstanceIs;
 import io.quorate.core.owners.Quorum;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
+import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
 import io.quorate.core.spec.QuorumPolicy;
 import io.quorate.core.state.GroupState;
@@ -33,9 +35,9 @@ final class PlanCheck {
         holds(plan.report().quorum().verdict() == verdict, "quorum is " + verdict);
         Invariants.check(state, plan);
         plan.steps().forEach(this::check);
-        var suspended = plan.report().condition("Suspended").answer() == Report.Answer.TRUE;
+        var suspended = plan.report().condition(ConditionType.Suspended).answer() == Report.Answer.TRUE;
         holds(!suspended || world.running.isEmpty(), "4: suspended means stopped");
-        var exclusive = plan.report().condition("Exclusive").answer() == Report.Answer.TRUE;
+        var exclusive = plan.report().condition(ConditionType.Exclusive).answer() == Report.Answer.TRUE;
         var rightful = before.unsettled().stream().filter(before::rightful).map(Instance::podUid)
                 .collect(Collectors.toSet());
         holds(!exclusive || rightful.containsAll(world.running), "1: exclusive means that nothing else runs");
@@ -95,11 +97,12 @@ final class PlanCheck {
         var spots = world.start.spots();
         var contradictory = before.claim().isEmpty() && state.pods().stream().filter(p -> !p.deleted())
                 .filter(p -> before.instance(p.uid()).filter(i -> !i.settled()).isPresent()).count() > 1;
-        holds(!contradictory || plan.report().condition("Stalled").answer() == Report.Answer.TRUE,
+        holds(!contradictory || plan.report().condition(ConditionType.Stalled).answer() == Report.Answer.TRUE,
                 "a contradiction asks for a person");
         var active = before.held().isPresent()
-                && plan.report().condition("Active").answer() == Report.Answer.TRUE;
-        holds(active || !plan.report().condition("Active").message().isEmpty(), "not active, and no reason is given");
+                && plan.report().condition(ConditionType.Active).answer() == Report.Answer.TRUE;
+        holds(active || !plan.report().condition(ConditionType.Active).message().isEmpty(),
+                "not active, and no reason is given");
         var waits = state.pods().stream()
                 .anyMatch(p -> p.gate() && !p.deleted() && before.instance(p.uid()).isPresent());
         holds(!waits || contradictory || !plan.refusals().isEmpty(), "a pod waits at the gate, and nothing says why");
@@ -110,12 +113,12 @@ final class PlanCheck {
             return;
         }
         if (verdict == Quorum.Verdict.YES && settles && PlainRules.successor(world.start.owners()).isPresent()) {
-            if (before.held().isEmpty() && plan.report().condition("Active").reason().equals("Settling")) {
+            if (before.held().isEmpty() && plan.report().condition(ConditionType.Active).reason() == Reason.Settling) {
                 holds(spots.stream().takeWhile(o -> o.owner() != OwnerIs.UP).anyMatch(
                         o -> o.owner() == OwnerIs.UNKNOWN), "6: no earlier owner to wait for, and not active");
                 return;
             }
-            if (plan.report().condition("Active").reason().equals("StartLoop")) {
+            if (plan.report().condition(ConditionType.Active).reason() == Reason.StartLoop) {
                 // Time stands still here, so the delay after a misplaced pod does not end.
                 holds(before.instances().stream().anyMatch(i -> i.epoch() == before.epoch() && !before.rightful(i)),
                         "6: the start is delayed, and no pod was misplaced");
@@ -126,7 +129,8 @@ final class PlanCheck {
                     "a cordoned owner became active");
         }
         if (verdict == Quorum.Verdict.NO && world.start.policy().onLoss() == QuorumPolicy.OnLoss.SUSPEND && settles) {
-            holds(plan.report().condition("Suspended").answer() == Report.Answer.TRUE, "4: no quorum, not suspended");
+            holds(plan.report().condition(ConditionType.Suspended).answer() == Report.Answer.TRUE,
+                    "4: no quorum, not suspended");
         }
     }
 }

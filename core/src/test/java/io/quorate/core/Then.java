@@ -105,11 +105,11 @@ final class Then {
             case Step.StampPod(var pod, var epoch, var why) ->
                 Map.of("stamp " + pod.uid() + " with epoch " + epoch, why);
             case Step.DeletePod(var pod, var why) -> Map.of("delete " + pod.uid(), why);
-            case Step.ForceDeletePod(var pod, var why) -> Map.of("delete " + pod.uid() + " with grace 0", why);
+            case Step.ForceDeletePod(var pod, var _) -> Map.of("delete " + pod.uid() + " with grace 0", step.reason());
             case Step.FailPod(var pod, var why) -> Map.of("say that " + pod.uid() + " has failed", why);
             case Step.WakeWorkload(var workload, var why) ->
                 Map.of("wake " + workload.kind() + " " + workload.name(), why);
-            case Step.LetPodGo(var pod, var why) -> Map.of("take the finalizer off " + pod.uid(), why);
+            case Step.LetPodGo(var pod, var _) -> Map.of("take the finalizer off " + pod.uid(), step.reason());
             case Step.AskFence(var node, var machine, var covers, var _, var why) ->
                 Map.of("ask for a fence of " + node + " in "
                         + machine.bootId() + " for " + String.join(", ", new java.util.TreeSet<>(covers)), why);

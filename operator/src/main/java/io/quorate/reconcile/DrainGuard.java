@@ -5,8 +5,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.OwnerStatus;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Sentences;
-import io.quorate.core.state.NextPods;
 import io.quorate.observe.node.Nodes;
 import io.quorate.observe.policy.Declarations;
 import io.quorate.observe.workload.PodReading;
@@ -46,7 +46,7 @@ public final class DrainGuard {
     private Optional<String> obstacle(ResourceGroupStatus status) {
         var quorate = Objects.requireNonNullElse(status.conditions(), List.<Condition>of()).stream()
                 .filter(c -> "Quorate".equals(c.getType())).findFirst();
-        if (quorate.isEmpty() || NextPods.Reason.ReconcileFailed.name().equals(quorate.get().getReason())) {
+        if (quorate.isEmpty() || Reason.ReconcileFailed.matches(quorate.get().getReason())) {
             return Optional.empty();
         }
         if (!"True".equals(quorate.get().getStatus())) {

@@ -126,6 +126,7 @@ public final class FencingMethodReconciler implements Reconciler<FencingMethod> 
         changed.setSpec(method.getSpec());
         changed.setStatus(next);
         api.updateStatus(changed);
-        trouble.filter(t -> !Fences.broken(method)).ifPresent(t -> events.tell(method, true, t.reason(), t.message()));
+        trouble.filter(t -> !Fences.broken(method))
+                .ifPresent(t -> events.tell(method, true, t.reason().name(), t.message()));
     }
 }

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Timer;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.core.Plan;
 import io.quorate.core.Planner;
+import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
 import io.quorate.core.step.Change;
 import io.quorate.core.step.FailedSteps;
@@ -206,7 +207,7 @@ public final class GroupEvaluator {
         var plan = decision.plan();
         return !plan.released()
                 && plan.steps().stream().allMatch(s -> s instanceof Step.WriteRecord w && w.change() == Change.Started)
-                && (plan.report().condition("Suspended").answer() != Report.Answer.TRUE
+                && (plan.report().condition(ConditionType.Suspended).answer() != Report.Answer.TRUE
                         || reporter.told(plan.report(), decision.observation()));
     }
 
@@ -245,7 +246,7 @@ public final class GroupEvaluator {
     private boolean isDue(TrackedGroup group) { return nanoTime.getAsLong() - group.requeueAt >= 0; }
 
     static boolean isReady(Plan plan) {
-        return plan.report().condition("Ready").answer() == Report.Answer.TRUE;
+        return plan.report().condition(ConditionType.Ready).answer() == Report.Answer.TRUE;
     }
 
     /** Returns whether a live pass is in progress that the next {@link #evaluate} continues. */

@@ -6,7 +6,7 @@ import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
-import io.quorate.core.owners.SelectionStatus;
+import io.quorate.core.reason.Reason;
 import io.quorate.observe.policy.LabelSelectors;
 import io.quorate.port.InformerCache;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ final class PoolTriggers {
                 && Optional.ofNullable(group.getStatus()).map(ResourceGroupStatus::conditions).orElse(List.of())
                         .stream()
                         .noneMatch(c -> Names.OWNERS_SELECTED.equals(c.getType())
-                                && SelectionStatus.COMPLETE.equals(c.getReason()));
+                                && Reason.Complete.matches(c.getReason()));
     }
 
     void onChange(String node) { changedNodes.add(node); }

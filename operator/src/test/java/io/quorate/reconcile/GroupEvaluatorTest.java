@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.quorate.act.Actor;
 import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
 import io.quorate.core.state.Agents;
 import io.quorate.fixture.FakeInformerCache;
@@ -232,7 +233,7 @@ class GroupEvaluatorTest {
         informers.sync(client);
 
         assertThat(evaluate().orElseThrow()).returns(false, d -> d.mode().isCached())
-                .satisfies(d -> assertThat(d.plan().report().condition("Suspended").answer())
+                .satisfies(d -> assertThat(d.plan().report().condition(ConditionType.Suspended).answer())
                         .isEqualTo(Report.Answer.TRUE));
     }
 

@@ -1,5 +1,7 @@
 package io.quorate.simulation;
 
+import io.quorate.core.reason.Reason;
+import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +29,7 @@ final class FailoverPromise {
         List.copyOf(world.server.groups.keySet()).forEach(operator::resync);
         var promises = new TreeMap<String, Report>();
         world.server.groups.keySet().stream()
-                .filter(g -> operator.report(g).condition("ReadyToFailOver").answer() == Report.Answer.TRUE)
+                .filter(g -> operator.report(g).condition(ConditionType.ReadyToFailOver).answer() == Report.Answer.TRUE)
                 // A group with a long grace period may still count a node that is off.
                 .filter(g -> operator.report(g).owners().stream()
                         .noneMatch(o -> o.counted() && !world.machines.get(o.node()).powered))
@@ -55,7 +57,7 @@ final class FailoverPromise {
         }
         Judge.hold(pending.isEmpty(),
                 () -> "6 (progress): " + pending.first() + " promised '" + message(promises.get(pending.first()))
-                        + "', but reports " + operator.report(pending.first()).condition("Ready"));
+                        + "', but reports " + operator.report(pending.first()).condition(ConditionType.Ready));
     }
 
     private boolean hasStartedElsewhere(String group, String lost, Report promise) {
@@ -67,13 +69,13 @@ final class FailoverPromise {
                         || message(promise).contains("may choose another owner")
                         // A preferred owner's agent can return during the failover.
                         || promise.owners().stream()
-                                .anyMatch(o -> o.node().equals(running.get()) && o.reason().equals("NoAgent")),
+                                .anyMatch(o -> o.node().equals(running.get()) && o.reason() == Reason.NoAgent),
                 () -> "6 (progress): " + group + " promised '" + message(promise) + "', but runs on "
                         + running.orElseThrow());
         return running.isPresent();
     }
 
     private static String message(Report report) {
-        return report.condition("ReadyToFailOver").message();
+        return report.condition(ConditionType.ReadyToFailOver).message();
     }
 }

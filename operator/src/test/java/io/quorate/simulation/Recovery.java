@@ -2,7 +2,9 @@ package io.quorate.simulation;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.RunPolicy;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Instance;
+import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.PersistedVote;
@@ -176,18 +178,19 @@ final class Recovery {
                 continue;
             }
             report.doubts().forEach(d -> doubtful.add(d.instance().node()));
-            var stalled = report.condition("Stalled");
-            if (stalled.reason().equals("FenceNeeded")) {
+            var stalled = report.condition(ConditionType.Stalled);
+            if (stalled.reason() == Reason.FenceNeeded) {
                 proveStopped(group, report);
-            } else if (stalled.reason().equals("Contradiction") && !wellness.onlyConstraintsContradict(group)) {
+            } else if (stalled.reason() == Reason.Contradiction && !wellness.onlyConstraintsContradict(group)) {
                 people.thinOut(group, wellness.hasUngatedPod(group));
-            } else if (report.condition("Exclusive").reason().equals("NotGated") && !adoptable(group, report)) {
+            } else if (report.condition(ConditionType.Exclusive).reason() == Reason.NotGated
+                    && !adoptable(group, report)) {
                 people.thinOut(group, true);
-            } else if (stalled.reason().equals("RecordUnreadable") && hasForeignRecord(group)) {
+            } else if (stalled.reason() == Reason.RecordUnreadable && hasForeignRecord(group)) {
                 people.discard(group);
-            } else if (report.condition("Ready").reason().equals("OutOfService")) {
+            } else if (report.condition(ConditionType.Ready).reason() == Reason.OutOfService) {
                 report.activeNode().ifPresent(this::served);
-            } else if (report.condition("Ready").reason().equals("Starting")) {
+            } else if (report.condition(ConditionType.Ready).reason() == Reason.Starting) {
                 forgottenPermanentHolders(group).forEach(broken::remove);
             }
         }
@@ -221,7 +224,8 @@ final class Recovery {
     /** Whether what never passed the gate will be taken over where it runs. */
     private boolean adoptable(String group, Report report) {
         var run = world.server.groups.get(group).getSpec().run();
-        return (run == null || run == RunPolicy.Always) && report.condition("Quorate").answer() == Report.Answer.TRUE
+        return (run == null || run == RunPolicy.Always)
+                && report.condition(ConditionType.Quorate).answer() == Report.Answer.TRUE
                 && world.server.pods.values().stream().filter(world.strangers::has)
                         .filter(p -> group.equals(Controllers.group(p))).map(p -> p.getSpec().getNodeName())
                         .allMatch(n -> n != null && world.machines.get(n).powered);

@@ -3,6 +3,8 @@ package io.quorate.simulation;
 import io.quorate.api.v1alpha1.OnLoss;
 import io.quorate.api.v1alpha1.RunPolicy;
 import io.quorate.core.Plan;
+import io.quorate.core.reason.Reason;
+import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
 import io.quorate.core.report.Report.Answer;
 import io.quorate.core.state.ObservedPod;
@@ -14,7 +16,7 @@ import java.util.Set;
 final class Suspension {
 
     /** A person is asked which of several is right; until then nothing is touched. */
-    private static final Set<String> UNTOUCHED = Set.of("Contradiction", "RecordUnreadable");
+    private static final Set<Reason> UNTOUCHED = Set.of(Reason.Contradiction, Reason.RecordUnreadable);
 
     private final World world;
 
@@ -35,15 +37,17 @@ final class Suspension {
     void judge(Plan plan, Observation seen, Look look, boolean skipsSteps) {
         said(plan.report(), look);
         var spec = seen.group().getSpec();
-        if (plan.steps().isEmpty() && !skipsSteps && plan.report().condition("Quorate").answer() == Answer.FALSE
+        if (plan.steps().isEmpty() && !skipsSteps
+                && plan.report().condition(ConditionType.Quorate).answer() == Answer.FALSE
                 && spec.quorum().onLoss() == OnLoss.Suspend && spec.run() != RunPolicy.Paused
-                && !Groups.deleting(seen.group()) && !UNTOUCHED.contains(plan.report().condition("Stalled").reason())) {
+                && !Groups.deleting(seen.group())
+                && !UNTOUCHED.contains(plan.report().condition(ConditionType.Stalled).reason())) {
             stopping(seen, look);
         }
     }
 
     private void said(Report report, Look look) {
-        if (report.condition("Suspended").answer() == Answer.TRUE) {
+        if (report.condition(ConditionType.Suspended).answer() == Answer.TRUE) {
             var throughout = world.running(look.group());
             throughout.retainAll(look.running());
             throughout.removeIf(world.falseFences::blamed);

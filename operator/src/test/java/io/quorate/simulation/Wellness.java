@@ -7,9 +7,11 @@ import io.quorate.api.v1alpha1.FailoverKind;
 import io.quorate.api.v1alpha1.ResourceGroupSpec;
 import io.quorate.api.v1alpha1.RunPolicy;
 import io.quorate.api.v1alpha1.StartupKind;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.ReleaseReason;
+import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
 import io.quorate.core.report.Report.Answer;
 import io.quorate.observe.workload.PodReading;
@@ -53,15 +55,15 @@ final class Wellness {
         }
         if (spec.run() == RunPolicy.Stopped) {
             return stopped(group)
-                    && (!report.doubts().isEmpty() || report.condition("Active").reason().equals("Stopped")
-                            || report.condition("Active").reason().equals("Suspended"));
+                    && (!report.doubts().isEmpty() || report.condition(ConditionType.Active).reason() == Reason.Stopped
+                            || report.condition(ConditionType.Active).reason() == Reason.Suspended);
         }
         var quorate = Votes.owners(spec).stream().filter(this::on).count() >= Votes.needed(spec.quorum(),
                 Votes.owners(spec));
         if (quorate) {
             return active(group, report) || triesLater(group) || mayWait(group, spec)
-                    && (report.condition("Stalled").answer() != Answer.TRUE
-                            || report.condition("Stalled").reason().equals("Contradiction")
+                    && (report.condition(ConditionType.Stalled).answer() != Answer.TRUE
+                            || report.condition(ConditionType.Stalled).reason() == Reason.Contradiction
                                     && onlyConstraintsContradict(group)
                             || asksForItsNode(report) || asksForAGroup(spec, report));
         }
@@ -72,15 +74,16 @@ final class Wellness {
         }
         return switch (spec.quorum().onLoss()) {
             case Suspend -> stopped(group)
-                    && (report.condition("Suspended").answer() == Answer.TRUE || !report.doubts().isEmpty());
-            case Freeze -> report.condition("Ready").answer() == Answer.FALSE;
+                    && (report.condition(ConditionType.Suspended).answer() == Answer.TRUE
+                            || !report.doubts().isEmpty());
+            case Freeze -> report.condition(ConditionType.Ready).answer() == Answer.FALSE;
         };
     }
 
     /** Returns whether an active group still has a standby that is off or excluded, although a node could replace it. */
     private boolean couldReplaceAnOwner(ResourceGroupSpec spec, Report report) {
         var available = world.pools.available();
-        return report.condition("Ready").reason().equals("Active") && !spec.nodes().containsAll(available)
+        return report.condition(ConditionType.Ready).reason() == Reason.Active && !spec.nodes().containsAll(available)
                 && spec.nodes().stream()
                         .anyMatch(n -> !available.contains(n) && !report.activeNode().orElseThrow().equals(n));
     }
@@ -99,15 +102,16 @@ final class Wellness {
 
     /** Its node stays off, and it may be nowhere else: somebody has to bring one back. */
     private boolean asksForItsNode(Report report) {
-        return report.condition("Stalled").reason().equals("NoEligibleOwner")
+        return report.condition(ConditionType.Stalled).reason() == Reason.NoEligibleOwner
                 && report.activeNode().filter(n -> !on(n)).isPresent();
     }
 
     /** It starts after a group that somebody has deleted. */
     private boolean asksForAGroup(ResourceGroupSpec spec, Report report) {
-        return report.condition("Stalled").reason().equals("WaitsForGroup") && Optional.ofNullable(spec.constraints())
-                .map(ConstraintsSpec::startAfter).orElse(List.of()).stream()
-                .anyMatch(a -> !world.server.groups.containsKey(a.group()));
+        return report.condition(ConditionType.Stalled).reason() == Reason.WaitsForGroup
+                && Optional.ofNullable(spec.constraints())
+                        .map(ConstraintsSpec::startAfter).orElse(List.of()).stream()
+                        .anyMatch(a -> !world.server.groups.containsKey(a.group()));
     }
 
     /** Whether the group's constraints can never be met, while its pods give no other reason for a contradiction. */
@@ -135,7 +139,8 @@ final class Wellness {
     private boolean active(String group, Report report) {
         var node = report.activeNode().orElse("");
         var workloads = Groups.resources(world.server.groups.get(group).getSpec()).size();
-        return report.condition("Ready").answer() == Answer.TRUE && here(world.machines.values(), group) == workloads
+        return report.condition(ConditionType.Ready).answer() == Answer.TRUE
+                && here(world.machines.values(), group) == workloads
                 && here(List.of(world.machines.get(node)), group) == workloads;
     }
 

@@ -4,13 +4,13 @@
 - {rule: suspended is not said while votes are undecided, file: core/report/Conditions.java, find: "if (!s.quorum().no()) {", replace: "if (s.quorum().yes()) {"}
 - {rule: suspended is not said of a record that cannot be read, file: core/report/Conditions.java, find: "private Condition suspended() { if (s.state().recorded() instanceof Recorded.Unreadable(String why)) {", replace: "private Condition suspended() { var why = \"\"; if (false) {"}
 - {rule: exclusive is not said of a record that cannot be read, file: core/report/Conditions.java, find: "private Condition exclusive() { if (s.state().recorded() instanceof Recorded.Unreadable(String why)) {", replace: "private Condition exclusive() { var why = \"\"; if (false) {"}
-- {rule: exclusive is said only when nothing is in doubt, file: core/report/Conditions.java, find: "return doubts.isEmpty() ? new Condition(", replace: "return true ? new Condition("}
+- {rule: exclusive is said only when nothing is in doubt, file: core/report/Conditions.java, find: "return doubts.isEmpty() ? Exclusive.yes(", replace: "return true ? Exclusive.yes("}
 - {rule: exclusive is not said beside what never passed the gate, file: core/report/Conditions.java, find: "if (!found.isEmpty() || !s.ungated().isEmpty()) {", replace: "if (false) {"}
 - {rule: exclusive is not said beside what the record does not know, file: core/report/Conditions.java, find: "if (!s.unknowns().isEmpty() && !s.declared().deleting()) {", replace: "if (false) {"}
 - {rule: ready means that nothing else may run, file: core/report/Conditions.java, find: "if (exclusive.answer() != Answer.TRUE) {", replace: "if (false) {"}
 - {rule: ready means quorate, file: core/report/Conditions.java, find: "if (quorate.answer() == Answer.FALSE) {", replace: "if (false) {"}
 - {rule: nothing is said to be active on a node that is lost, file: core/report/Conditions.java, find: "if (s.lost(held.get().node()) ||", replace: "if ("}
-- {rule: a group that is being deleted is not said to be suspended, file: core/report/Conditions.java, find: "return no(\"Suspended\", \"Deleting\", DELETING);", replace: ""}
+- {rule: a group that is being deleted is not said to be suspended, file: core/report/Conditions.java, find: "return Suspended.no(Reason.Deleting, DELETING);", replace: ""}
 - {rule: who waits for a person is not ready to fail over, file: core/report/ReadyToFailOver.java, find: "node.fencer() == ObservedNode.Fencer.METHOD", replace: "node.fenceable()"}
 - {rule: ready to fail over means a vote to spare, file: core/report/ReadyToFailOver.java, find: "!Quorum.without(s.state(), s.list(), n).yes()", replace: "false"}
 - {rule: ready to fail over means that somebody can follow, file: core/report/ReadyToFailOver.java, find: "StartBlockers.afterwards(then)", replace: "Optional.<Refusal>empty()"}
@@ -30,7 +30,7 @@
 - {rule: who waits for a stop looks again at its deadline, file: core/report/RequeueAfter.java, find: "Fencing.deadline(s, instance).ifPresent(this::at);", replace: ""}
 - {rule: who stays for a relocation looks again at its end, file: core/report/RequeueAfter.java, find: "Relocations.ruling(s.state()).ifPresent(r -> again.at(r.until()));", replace: ""}
 - {rule: a fence is not given up while a group says that it waits, file: core/report/RequeueAfter.java, find: "return !report.fences().isEmpty() ||", replace: "return"}
-- {rule: who waits looks though nothing wakes it, file: core/report/RequeueAfter.java, find: "&& (report.condition(\"Ready\").answer() != Report.Answer.TRUE || report.condition(\"Active\").answer() != Report.Answer.TRUE)", replace: "&& false"}
+- {rule: who waits looks though nothing wakes it, file: core/report/RequeueAfter.java, find: "&& (report.condition(ConditionType.Ready).answer() != Report.Answer.TRUE || report.condition(ConditionType.Active).answer() != Report.Answer.TRUE)", replace: "&& false"}
 - {rule: an expression that cannot be evaluated is told, file: core/report/StalledCondition.java, find: "return expression(s).or(() -> pending(s))", replace: "return pending(s)"}
 - {rule: who waits for a resource that was taken out is told so, file: core/report/StalledCondition.java, find: ".or(() -> unnamed(s))", replace: ""}
 - {rule: a group that is not to run asks nobody to mend it, file: core/report/StalledCondition.java, find: "if (s.declared().run() != Declaration.Run.ALWAYS || s.declared().deleting()) { return Optional.empty(); } var there", replace: "var there"}

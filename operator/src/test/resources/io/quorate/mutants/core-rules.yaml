@@ -12,7 +12,7 @@
 - {rule: a pod that nothing makes anew is not deleted for a cordon, file: core/rules/ClaimReview.java, find: "var unfit = movable(s)", replace: "var unfit = idle(s)"}
 - {rule: an instance keeps running while its move waits for an earlier owner, file: core/rules/ClaimReview.java, find: ".or(() -> Startup.beforeMove(s, why))", replace: ""}
 - {rule: another machine under the same name has no claim, file: core/rules/ClaimReview.java, find: "if (!node.machine().sameMachine(claim.machine()))", replace: "if (false)"}
-- {rule: a node that takes no pod is left where nothing runs, file: core/rules/ClaimReview.java, find: ".or(() -> Succession.barrier(node) .map(b -> new Unfit(ReleaseReason.Unschedulable, b.message())))", replace: ""}
+- {rule: a node that takes no pod is left where nothing runs, file: core/rules/ClaimReview.java, find: ".or(() -> Succession.barrier(node) .map(_ -> ReleaseReason.Unschedulable))", replace: ""}
 - {rule: a pod that nothing makes anew is in the way only while it is there, file: core/rules/ClaimReview.java, find: "s.bare() && !movable(s)", replace: "s.bare()"}
 - {rule: a node that somebody else is about to switch off is left before, file: core/rules/ClaimReview.java, find: "if (urgent(s)) {", replace: "if (false) {"}
 - {rule: planned moves wait until nothing is under way, file: core/rules/ClaimReview.java, find: "return underWay(s).or(() -> inTheWay(s))", replace: "return inTheWay(s)"}
@@ -82,7 +82,7 @@
 - {rule: other gates come first, file: core/rules/StartBlockers.java, find: "return pod.otherGates().isEmpty() ?", replace: "return true ?"}
 - {rule: a workload of the wrong shape is not started, file: core/rules/StartBlockers.java, find: "return problems.isEmpty() ?", replace: "return true ?"}
 - {rule: a group whose parts all wait for objects could not start elsewhere, file: core/rules/StartBlockers.java, find: "if (first.isEmpty()) {", replace: "if (false) {"}
-- {rule: a pod without a controller is not ready to fail over, file: core/rules/StartBlockers.java, find: "s.bare() ? refuse(\"NoController\"", replace: "false ? refuse(\"NoController\""}
+- {rule: a pod without a controller is not ready to fail over, file: core/rules/StartBlockers.java, find: "s.bare() ? refuse(Reason.NoController", replace: "false ? refuse(Reason.NoController"}
 - {rule: what passes does not hide what lasts, file: core/rules/StartBlockers.java, find: "return Lists.find(all, Refusal::lasting).or(() -> all.stream().findFirst());", replace: "return all.stream().findFirst();"}
 - {rule: a part that has nothing to run keeps none of the others, file: core/rules/StartBlockers.java, find: "return blocked.size() < first.size()", replace: "return blocked.isEmpty()"}
 - {rule: a loop of failed starts backs off, file: core/rules/StartLoop.java, find: "if (weight < DELAY_FROM) {", replace: "if (true) {"}

@@ -14,7 +14,7 @@
 - {rule: only a higher priority goes first, file: observe/Rivals.java, find: "r.priority() > declared.priority()", replace: "r.priority() >= declared.priority()"}
 - {rule: nobody waits for ever for a rival, file: observe/Rivals.java, find: ".filter(r -> free(record, r, now).plus(KEPT).isAfter(now))", replace: ""}
 - {rule: nobody waits for ever for a rival from a node where it ran nothing, file: observe/Rivals.java, find: ".orElse(lost.since())", replace: ".orElse(now)"}
-- {rule: who waits for a person keeps no room, file: observe/Rivals.java, find: "&& !c.getReason().equals(\"FenceNeeded\")", replace: "&& false"}
+- {rule: who waits for a person keeps no room, file: observe/Rivals.java, find: "&& !Reason.FenceNeeded.matches(c.getReason())", replace: "&& false"}
 - {rule: a group of the same name has no claim on another's room, file: observe/Rivals.java, find: ".filter(g -> g.getMetadata().getUid().equals(allocation.groupUid()))", replace: ""}
 - {rule: no room is kept for who waits for its node, file: observe/Rivals.java, find: "&& rival.failover().kind() != FailoverPolicy.Kind.NEVER", replace: ""}
 - {rule: a taint that is not tolerated keeps off, file: observe/capacity/Barriers.java, find: ".filter(t -> pod.getSpec().getTolerations().stream().noneMatch(x -> tolerates(x, t)))", replace: ".filter(t -> false)"}

@@ -9,7 +9,7 @@
 - {rule: a conflict begins a new live pass, file: reconcile/GroupEvaluator.java, find: "tracked(namespace, name).cache.beginLive();", replace: ""}
 - {rule: steps are planned from live reads, file: reconcile/GroupEvaluator.java, find: "s instanceof Step.WriteRecord w && w.change() == Change.Started", replace: "true"}
 - {rule: a group is released only from live reads, file: reconcile/GroupEvaluator.java, find: "!plan.released() &&", replace: ""}
-- {rule: a suspension is reported only from live reads, file: reconcile/GroupEvaluator.java, find: "plan.report().condition(\"Suspended\").answer() != Report.Answer.TRUE", replace: "true"}
+- {rule: a suspension is reported only from live reads, file: reconcile/GroupEvaluator.java, find: "plan.report().condition(ConditionType.Suspended).answer() != Report.Answer.TRUE", replace: "true"}
 - {rule: a waiting group gets a live pass when it is due, file: reconcile/GroupEvaluator.java, find: "var overdue = group.requeue == Requeue.WAITING &&", replace: "var overdue = false &&"}
 - {rule: events do not postpone the requeue, file: reconcile/GroupEvaluator.java, find: "requested - deadline < 0 ? requested : deadline;", replace: "requested;"}
 - {rule: what no group waits for is not fenced, file: reconcile/NodeFenceReconciler.java, find: ".anyMatch(t -> !t.plus(LATELY).isBefore(now));", replace: ".anyMatch(t -> true);"}

@@ -8,10 +8,10 @@ import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.api.v1alpha1.ResourceStatus;
 import io.quorate.api.v1alpha1.RunPolicy;
 import io.quorate.cli.model.GroupView.Finding;
+import io.quorate.core.reason.Reason;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A step that would help a group. It follows from the reasons in the status, never from its messages.
@@ -31,18 +31,18 @@ public record Advice(String text, String command) {
         if (health == GroupView.Health.Ready || health == GroupView.Health.Idle) {
             return List.copyOf(advice);
         }
-        if (Finding.of(status.conditions(), "Stalled").reason().equals("FenceNeeded")) {
+        if (Finding.of(status.conditions(), "Stalled").hasReason(Reason.FenceNeeded)) {
             orEmpty(status.inDoubt()).stream().filter(doubt -> orEmpty(doubt.accepts()).contains("Attested"))
                     .map(Advice::confirm).forEach(advice::add);
         }
-        if (Set.of("InstanceNotReady", "AllOwnersAvoided", "Starting")
-                .contains(Finding.of(status.conditions(), "Ready").reason())) {
+        if (Finding.of(status.conditions(), "Ready")
+                .hasReason(Reason.InstanceNotReady, Reason.AllOwnersAvoided, Reason.Starting)) {
             orEmpty(status.resources()).stream()
                     .filter(r -> r.state() != ResourceStatus.State.Ready && !orEmpty(r.pod()).isEmpty())
                     .forEach(r -> advice.add(new Advice("See why " + r.pod() + " is not ready",
                             "kubectl describe pod " + quote(r.pod()) + " -n " + quote(namespace))));
         }
-        if (Finding.of(status.conditions(), "ReadyToFailOver").reason().equals("NoFencing")) {
+        if (Finding.of(status.conditions(), "ReadyToFailOver").hasReason(Reason.NoFencing)) {
             advice.add(new Advice("Check which nodes can be fenced", "kubectl get fencingmethods -o wide"));
         }
         orEmpty(status.owners()).stream().filter(owner -> owner.takeOver() == OwnerStatus.TakeOver.Impossible)
@@ -59,20 +59,20 @@ public record Advice(String text, String command) {
     private static Optional<Advice> forOwner(OwnerStatus owner, String target) {
         var node = owner.node();
         var describe = "kubectl describe node " + quote(node);
-        return Optional.ofNullable(switch (orEmpty(owner.reason())) {
-            case "Cordoned" -> new Advice("Let " + node + " take pods again", "kubectl uncordon " + quote(node));
-            case "NoRoom" -> new Advice("Free capacity on " + node, describe);
-            case "NotSchedulable" ->
+        return Reason.parse(owner.reason()).map(reason -> switch (reason) {
+            case Cordoned -> new Advice("Let " + node + " take pods again", "kubectl uncordon " + quote(node));
+            case NoRoom -> new Advice("Free capacity on " + node, describe);
+            case NotSchedulable ->
                 new Advice("Compare the labels and taints of " + node + " with the pod template", describe);
-            case "NodeSilent", "NotReady", "OutOfService", "Fenced" -> new Advice("Repair " + node, describe);
-            case "NodeMissing" ->
+            case NodeSilent, NotReady, OutOfService, Fenced -> new Advice("Repair " + node, describe);
+            case NodeMissing ->
                 new Advice("Replace " + node + " with a node that exists", "kubectl edit rg " + target);
-            case "NoAgent" -> new Advice("Repair the agent on " + node,
+            case NoAgent -> new Advice("Repair the agent on " + node,
                     "kubectl get pods -A -l app.kubernetes.io/name=quorate --field-selector spec.nodeName="
                             + quote(node));
-            case "Avoided" -> new Advice("Once the cause of the failures is fixed, try " + node + " again",
+            case Avoided -> new Advice("Once the cause of the failures is fixed, try " + node + " again",
                     "kubectl quorate move " + target + " --to " + quote(node));
-            case "Relocation" -> new Advice("Allow " + node + " again", "kubectl quorate move " + target + " --cancel");
+            case Relocation -> new Advice("Allow " + node + " again", "kubectl quorate move " + target + " --cancel");
             default -> null;
         });
     }

@@ -10,11 +10,13 @@ import io.quorate.api.v1alpha1.ResourceGroupSpec;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.api.v1alpha1.ResourceStatus;
 import io.quorate.api.v1alpha1.RunPolicy;
+import io.quorate.core.reason.Reason;
 import io.quorate.port.objects.Unreadable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One group, as its status describes it.
@@ -52,6 +54,8 @@ public record GroupView(String namespace, String name, Health health, String sta
         }
 
         public boolean holds() { return status.equals("True"); }
+
+        public boolean hasReason(Reason... any) { return Stream.of(any).anyMatch(one -> one.matches(reason)); }
     }
 
     public static GroupView of(ResourceGroup group) {
@@ -73,11 +77,11 @@ public record GroupView(String namespace, String name, Health health, String sta
                 .orElseGet(() -> Finding.of(status.conditions(), "Ready"));
         var failover = Finding.of(status.conditions(), "ReadyToFailOver");
         var state = state(run, status, ready);
-        var health = state.equals("Stalled")
+        var health = Finding.of(status.conditions(), "Stalled").holds()
                 ? Health.NeedsPerson
                 : !ready.holds()
                         ? Health.NotReady
-                        : !ready.reason().equals("Active")
+                        : !ready.hasReason(Reason.Active)
                                 ? Health.Idle
                                 : failover.holds() ? Health.Ready : Health.AtRisk;
         return new GroupView(namespace, name, health, state, ready, failover,
@@ -99,11 +103,7 @@ public record GroupView(String namespace, String name, Health health, String sta
         if (Finding.of(status.conditions(), "Suspended").holds()) {
             return "Suspended";
         }
-        return switch (ready.reason()) {
-            case "" -> "New";
-            case "NothingToRun" -> "Idle";
-            default -> ready.reason();
-        };
+        return ready.reason().isEmpty() ? "New" : ready.hasReason(Reason.NothingToRun) ? "Idle" : ready.reason();
     }
 
     public String key() { return namespace + "/" + name; }

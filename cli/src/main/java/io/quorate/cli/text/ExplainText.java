@@ -7,9 +7,9 @@ import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.cli.model.Advice;
 import io.quorate.cli.model.GroupView;
 import io.quorate.cli.text.Terminal.Style;
+import io.quorate.core.reason.Reason;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The output of {@code explain}. */
@@ -36,8 +36,8 @@ public record ExplainText(Terminal terminal) {
 
     public void print(GroupView group, List<Relocation> relocations) {
         terminal.println(StatusText.style(group), headline(group));
-        Stream.of(group.ready().reason().equals("Active") ? "" : group.ready().message(),
-                Set.of("NotActive", "NoSuccessor").contains(group.failover().reason())
+        Stream.of(group.ready().hasReason(Reason.Active) ? "" : group.ready().message(),
+                group.failover().hasReason(Reason.NotActive, Reason.NoSuccessor)
                         ? ""
                         : group.failover().message())
                 .filter(message -> !message.isEmpty()).forEach(terminal::println);
@@ -60,7 +60,7 @@ public record ExplainText(Terminal terminal) {
     }
 
     private static String headline(GroupView group) {
-        if (group.ready().reason().equals("Active")) {
+        if (group.ready().hasReason(Reason.Active)) {
             return group.name() + " runs on " + group.activeNode() + " (epoch " + group.epoch() + ", " + group.votes()
                     + " votes). " + switch (group.failover().status()) {
                         case "True" -> "It would survive the loss of any one node.";

@@ -5,6 +5,7 @@ import io.quorate.cli.model.ClusterView;
 import io.quorate.cli.model.GroupView;
 import io.quorate.cli.model.GroupView.Health;
 import io.quorate.cli.text.Terminal.Style;
+import io.quorate.core.reason.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -86,7 +87,7 @@ public record StatusText(Terminal terminal, boolean wide) {
                         }));
         if (wide) {
             row.addAll(List.of(Long.toString(group.epoch()),
-                    (group.ready().reason().equals("Active") ? group.failover() : group.ready()).message()));
+                    (group.ready().hasReason(Reason.Active) ? group.failover() : group.ready()).message()));
         }
         return row;
     }

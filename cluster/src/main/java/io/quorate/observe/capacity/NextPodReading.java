@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.quorate.api.v1alpha1.Names;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Workload;
 import io.quorate.core.state.NextPods;
 import io.quorate.observe.workload.PodReading;
@@ -94,7 +95,7 @@ public final class NextPodReading {
             var differs = !SchedulingRules.areEqual(template, current);
             var admission = dryRuns.of(workload, current, differs, idle);
             admission.rejection()
-                    .ifPresent(why -> risks.addFirst(new NextPods.Risk(NextPods.Reason.PodRefused,
+                    .ifPresent(why -> risks.addFirst(new NextPods.Risk(Reason.PodRefused,
                             "The API server rejected a dry run of the next pod of "
                                     + workload.getKind() + " " + workload.getMetadata().getName() + ": " + why)));
             if (admission.losesPin()) {

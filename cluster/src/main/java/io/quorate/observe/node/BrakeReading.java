@@ -7,6 +7,7 @@ import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.core.fence.FenceRateLimit;
 import io.quorate.core.fence.FenceRateLimit.Waiting;
 import io.quorate.core.fence.FenceState.Result;
+import io.quorate.core.reason.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -28,7 +29,7 @@ public record BrakeReading(int share, Supplier<List<Node>> nodes) {
 
     /** Why the fence does not begin yet. Who tries a method out by hand is not held back. */
     Optional<String> of(NodeFence fence, Node node, List<NodeFence> all, Attempts attempts) {
-        if ("ByHand".equals(fence.getSpec().reason())) {
+        if (Reason.ByHand.matches(fence.getSpec().reason())) {
             return Optional.empty();
         }
         var zone = label(node, ZONE);

@@ -19,6 +19,7 @@ import io.quorate.core.fence.FenceState.Result;
 import io.quorate.core.fence.FenceState.Verdict;
 import io.quorate.core.fence.FenceState.Word;
 import io.quorate.core.fence.FenceTaint;
+import io.quorate.core.reason.Reason;
 import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.observe.policy.Durations;
 import io.quorate.port.FencingApi;
@@ -127,7 +128,7 @@ public final class FenceReading {
 
     /** By a person: no group waits for it. */
     private static boolean byHand(NodeFence fence) {
-        return operator(fence).isEmpty() || Fences.BY_HAND.equals(fence.getSpec().reason());
+        return operator(fence).isEmpty() || Reason.ByHand.matches(fence.getSpec().reason());
     }
 
     private Presence presence(NodeFence fence, Optional<Node> found) {

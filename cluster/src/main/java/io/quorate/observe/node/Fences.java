@@ -9,10 +9,10 @@ import io.quorate.api.v1alpha1.FencingMethodType;
 import io.quorate.api.v1alpha1.MachineSpec;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.NodeFenceStatus;
-import io.quorate.core.fence.FencePlan;
 import io.quorate.core.fence.FenceState.Attempt;
 import io.quorate.core.fence.FenceState.Result;
 import io.quorate.core.fence.FenceState.Verdict;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Machine;
 import io.quorate.core.state.ObservedFence;
@@ -38,9 +38,8 @@ import java.util.stream.Stream;
 /** Reads NodeFences, and which methods can fence a node. */
 public final class Fences {
 
-    static final String BY_HAND = "ByHand";
     /** Reasons to fence a node that answers: a stop that does not come to an end, and a person who tries a method out. */
-    private static final Set<String> URGENT = Set.of("StopOverdue", BY_HAND);
+    private static final Set<Reason> URGENT = Set.of(Reason.StopOverdue, Reason.ByHand);
 
     private static final Set<ObservedFence.State> CARRIED_OUT = EnumSet.of(ObservedFence.State.RUNNING,
             ObservedFence.State.SUCCEEDED);
@@ -118,7 +117,7 @@ public final class Fences {
 
     /** Whether the node is to be fenced though it answers. */
     static boolean urgent(NodeFence fence) {
-        return URGENT.contains(Optional.ofNullable(fence.getSpec().reason()).orElse(""));
+        return Reason.parse(fence.getSpec().reason()).filter(URGENT::contains).isPresent();
     }
 
     /** The last renewal of the node's Lease when a person's word was first seen. */
@@ -185,7 +184,7 @@ public final class Fences {
     }
 
     private static boolean refused(Optional<Condition> succeeded) {
-        return succeeded.filter(c -> FencePlan.REFUSED.equals(c.getReason())).isPresent();
+        return succeeded.filter(c -> Reason.MethodsRefused.matches(c.getReason())).isPresent();
     }
 
     /** The machine and boot that is to have ended. */

@@ -3,6 +3,7 @@ package io.quorate.core.fence;
 import io.quorate.core.fence.FenceState.Attempt;
 import io.quorate.core.fence.FenceState.Result;
 import io.quorate.core.fence.FenceState.Verdict;
+import io.quorate.core.reason.Reason;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,9 +17,6 @@ import java.util.Optional;
  * @param message for people
  */
 public record FencePlan(List<Attempt> attempts, Optional<Verdict> verdict, boolean refused, String message) {
-
-    /** The reason of the API while nothing is decided and every method is refused. */
-    public static final String REFUSED = "MethodsRefused";
 
     public FencePlan {
         attempts = List.copyOf(attempts);
@@ -45,7 +43,7 @@ public record FencePlan(List<Attempt> attempts, Optional<Verdict> verdict, boole
 
     /** In one word, as the API has it. */
     public String reason() {
-        return verdict.map(Verdict::name).orElse(refused ? REFUSED : "Running");
+        return verdict.map(Verdict::name).orElse(refused ? Reason.MethodsRefused.name() : "Running");
     }
 
     /** Whether it takes its course: there is nothing to tell yet. */

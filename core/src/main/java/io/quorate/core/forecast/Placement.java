@@ -2,6 +2,7 @@ package io.quorate.core.forecast;
 
 import io.quorate.core.forecast.Outcome.Result;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.Sentences;
 import io.quorate.core.rules.StartBlockers;
@@ -104,7 +105,7 @@ final class Placement {
     private Outcome nowhere(Impact group) {
         var then = situation(group, List.of(), Optional.empty());
         var refusal = StartBlockers.afterwards(then);
-        var why = refusal.filter(r -> !r.reason().equals(StartBlockers.NO_OWNER)).map(Refusal::message)
+        var why = refusal.filter(r -> r.reason() != Reason.NoEligibleOwner).map(Refusal::message)
                 .orElseGet(() -> Sentences.join("No other owner can take over" + takers(group) + ".",
                         StartBlockers.barred(Lists.filter(then.owners(), o -> !o.node().equals(group.from())))));
         if (group.isInDoubt()) {

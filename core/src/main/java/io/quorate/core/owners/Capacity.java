@@ -1,5 +1,6 @@
 package io.quorate.core.owners;
 
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.state.GroupState;
@@ -22,7 +23,6 @@ import java.util.stream.Collectors;
  */
 public final class Capacity {
 
-    public static final String NO_ROOM = "NoRoom";
     private static final long THOUSANDTHS = 1000;
     private static final Pattern BYTES = Pattern.compile("memory|ephemeral-storage|hugepages-.*");
     private static final List<String> SUFFIXES = List.of("", "Ki", "Mi", "Gi", "Ti", "Pi");
@@ -93,7 +93,7 @@ public final class Capacity {
             }
             if (ask.getValue() > free - kept) {
                 return Optional
-                        .of(Refusal.passing("Start on " + node.name(), NO_ROOM,
+                        .of(Refusal.passing("Start on " + node.name(), Reason.NoRoom,
                                 "Node " + node.name() + " has too little " + ask.getKey() + ": the group requests "
                                         + amount(ask.getKey(), ask.getValue(), RoundingMode.UP) + ", and the node has "
                                         + amount(ask.getKey(), free, RoundingMode.DOWN) + " free"

@@ -1,5 +1,6 @@
 package io.quorate.core.owners;
 
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Allocation;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.NodeRecord;
@@ -30,9 +31,9 @@ public final class Constraints {
         }
         return of(state, Kind.START_AFTER).filter(c -> !other(state, c).ready()).findFirst()
                 .map(c -> other(state, c).exists()
-                        ? Refusal.passing("Start", "WaitsForGroup",
+                        ? Refusal.passing("Start", Reason.WaitsForGroup,
                                 "The group starts after group " + c.group() + ", which is not active and ready yet.")
-                        : Refusal.of("Start", "WaitsForGroup", "The group starts after group " + c.group()
+                        : Refusal.of("Start", Reason.WaitsForGroup, "The group starts after group " + c.group()
                                 + ", which does not exist. Create that group, or remove the constraint."));
     }
 
@@ -48,12 +49,12 @@ public final class Constraints {
         return Stream.concat(of(state, Kind.SAME_NODE), of(state, Kind.DIFFERENT_NODE)).filter(Constraint::required)
                 .filter(c -> !keeps(state, c, node)).findFirst().map(c -> switch (c.kind()) {
                     case SAME_NODE ->
-                        Refusal.on(node.name(), "NotWithGroup", "Node " + node.name()
+                        Refusal.on(node.name(), Reason.NotWithGroup, "Node " + node.name()
                                 + " is excluded: the group must run on the same node as " + c.group() + ", which "
                                 + (other(state, c).exists()
                                         ? "is " + other(state, c).node().map(n -> "on " + n).orElse("not active") + "."
                                         : "does not exist. Create that group, or remove the constraint."));
-                    case DIFFERENT_NODE, START_AFTER -> Refusal.on(node.name(), "GroupIsThere",
+                    case DIFFERENT_NODE, START_AFTER -> Refusal.on(node.name(), Reason.GroupIsThere,
                             "Node " + node.name() + " is excluded: the group must not share a node with " + c.group()
                                     + (other(state, c).node().isPresent()
                                             ? ", which is active there."
@@ -64,7 +65,7 @@ public final class Constraints {
     /** Another group that is there wants to be apart from this one. */
     private static Optional<Refusal> kept(GroupState state, ObservedNode node) {
         return Lists.find(against(state, node), g -> true)
-                .map(g -> Refusal.on(node.name(), "GroupIsThere",
+                .map(g -> Refusal.on(node.name(), Reason.GroupIsThere,
                         "Node " + node.name() + " is excluded: " + g
                                 + " is there and must not share a node with this group."));
     }

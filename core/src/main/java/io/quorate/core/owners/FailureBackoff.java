@@ -1,5 +1,6 @@
 package io.quorate.core.owners;
 
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Decision;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Lists;
@@ -59,7 +60,7 @@ public final class FailureBackoff {
         var last = left.getFirst().time();
         var until = last.plus(wait.compareTo(LONGEST) < 0 ? wait : LONGEST);
         return until.isAfter(state.now())
-                ? Optional.of(Refusal.until(what, "FailedThere", "The group failed on " + node + " and left it at "
+                ? Optional.of(Refusal.until(what, Reason.FailedThere, "The group failed on " + node + " and left it at "
                         + last + ". While another owner is available, it does not try " + node + " again before "
                         + until + ".",
                         until))

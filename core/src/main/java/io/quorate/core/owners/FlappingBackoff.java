@@ -1,5 +1,6 @@
 package io.quorate.core.owners;
 
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.state.GroupState;
 import io.quorate.core.step.Refusal;
@@ -14,8 +15,6 @@ import java.util.stream.Stream;
  * gets it. It votes, and where nobody else is left it serves.
  */
 public final class FlappingBackoff {
-
-    static final String REASON = "Flapping";
 
     /** Losses after which it is avoided: the first five minutes, twice as long with each one more, an hour at most. */
     private static final int OFTEN = 3;
@@ -42,7 +41,7 @@ public final class FlappingBackoff {
         var avoided = FIRST.multipliedBy(1L << losses.size() - OFTEN);
         var until = losses.getLast().plus(avoided.compareTo(LONGEST) < 0 ? avoided : LONGEST);
         return until.isAfter(state.now())
-                ? Optional.of(Refusal.until(what, REASON,
+                ? Optional.of(Refusal.until(what, Reason.Flapping,
                         "Node " + node + " has failed " + losses.size() + " times since "
                                 + losses.getFirst() + ", so other owners are preferred until " + until + ".",
                         until))

@@ -1,12 +1,13 @@
 package io.quorate.core.owners;
 
+import io.quorate.core.reason.Reason;
+
 /**
  * An owner's vote, and whether it could become active now.
  *
- * @param reason one CamelCase word
- * @param message the same for people; empty if there is nothing to add
+ * @param message the reason as a sentence; empty if there is nothing to add
  */
-public record Owner(String node, boolean counted, TakeOver takeOver, String reason, String message) {
+public record Owner(String node, boolean counted, TakeOver takeOver, Reason reason, String message) {
 
     /** Whether the group could become active there. */
     public enum TakeOver {

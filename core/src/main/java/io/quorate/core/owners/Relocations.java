@@ -1,5 +1,6 @@
 package io.quorate.core.owners;
 
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Lists;
 import io.quorate.core.state.GroupState;
@@ -45,7 +46,7 @@ public final class Relocations {
 
     static Optional<Refusal> bar(GroupState state, ObservedNode node) {
         return ruling(state).filter(r -> r.awayFrom().filter(node.name()::equals).isPresent())
-                .map(r -> Refusal.on(node.name(), "Relocation",
+                .map(r -> Refusal.on(node.name(), Reason.Relocation,
                         "Relocation " + r.name() + " keeps the group off " + node.name() + " until " + r.until()
                                 + ", unless you delete the Relocation."));
     }

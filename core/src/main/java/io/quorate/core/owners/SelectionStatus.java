@@ -1,20 +1,18 @@
 package io.quorate.core.owners;
 
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.Sentences;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /** The content of the condition {@code OwnersSelected}: whether a group with {@code spec.owners} has the owners that it should have. */
-public record SelectionStatus(boolean complete, String reason, String message) {
-    /** The reason while the group needs no new owner. With any other, it is reconciled when a matching node changes. */
-    public static final String COMPLETE = "Complete";
-    private static final String TOO_FEW = "TooFewCandidates";
+public record SelectionStatus(boolean complete, Reason reason, String message) {
 
     public static SelectionStatus of(Situation s) {
         if (s.list().isEmpty()) {
             var candidates = OwnerCandidates.of(s.state(), List.of());
-            return new SelectionStatus(false, TOO_FEW,
+            return new SelectionStatus(false, Reason.TooFewCandidates,
                     Sentences.join("The group needs " + OwnerSelection.count(s) + " owners, but has "
                             + (candidates.isEmpty()
                                     ? "no candidate"
@@ -40,16 +38,16 @@ public record SelectionStatus(boolean complete, String reason, String message) {
                             + " delete the Nodes of machines that are gone for good.");
         }
         return switch (OwnerSelection.need(s)) {
-            case ANY -> new SelectionStatus(false, TOO_FEW, Sentences.join(problem, shortage(s)));
-            case SUITABLE -> new SelectionStatus(true, "SomeOnlyVote", Sentences.join(problem,
+            case ANY -> new SelectionStatus(false, Reason.TooFewCandidates, Sentences.join(problem, shortage(s)));
+            case SUITABLE -> new SelectionStatus(true, Reason.SomeOnlyVote, Sentences.join(problem,
                     "Such an owner only votes, until a node that can run the group matches " + selector(s) + "."));
-            case NONE -> new SelectionStatus(true, COMPLETE,
+            case NONE -> new SelectionStatus(true, Reason.Complete,
                     Sentences.join("The owners are selected by " + selector(s) + ".", deadlines(s)));
         };
     }
 
     private static SelectionStatus pending(String problem, String why) {
-        return new SelectionStatus(false, "ReplacementPending", Sentences.join(problem, why));
+        return new SelectionStatus(false, Reason.ReplacementPending, Sentences.join(problem, why));
     }
 
     private static String shortage(Situation s) {

@@ -1,5 +1,6 @@
 package io.quorate.core.owners;
 
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.NodeRecord;
@@ -56,7 +57,7 @@ public final class Startup {
         }
         var over = enough(s).filter(s.record().since()::isBefore).orElse(s.record().since()).plus(policy.settling());
         return over.isAfter(s.state().now())
-                ? Optional.of(Refusal.until("Start", "Settling",
+                ? Optional.of(Refusal.until("Start", Reason.Settling,
                         "The group waits until " + over + " for all owners to come online. Missing: "
                                 + String.join(", ", missing) + ".",
                         over))
@@ -72,7 +73,7 @@ public final class Startup {
                 .filter(n -> s.state().standing(n) == NodeHealth.UNPROVEN).toList();
         return earlier.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Refusal.of("Start", "Settling",
+                : Optional.of(Refusal.of("Start", Reason.Settling,
                         "The group waits for a first heartbeat from owners earlier in its list: "
                                 + String.join(", ", earlier) + "."));
     }
@@ -95,7 +96,7 @@ public final class Startup {
         return declared.startup().kind() == StartupPolicy.Kind.HOME_NODE && next(record)
                 && !node.name().equals(declared.home())
                         ? Optional.of(
-                                Refusal.on(node.name(), "NotHome",
+                                Refusal.on(node.name(), Reason.NotHome,
                                         "Node " + node.name() + " is excluded: the group starts only on its home node "
                                                 + declared.home() + "."))
                         : Optional.empty();

@@ -1,6 +1,7 @@
 package io.quorate.core.owners;
 
 import io.quorate.core.fence.FenceTaint;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Lists;
@@ -25,8 +26,6 @@ import java.util.function.Consumer;
 /** Who comes next: the owners in the user's order, each with why it could or could not become active, and the choice. */
 public final class Succession {
 
-    public static final String NOT_SCHEDULABLE = "NotSchedulable";
-
     /** A node that is avoided no longer than this is worth waiting for. */
     private static final Duration SHORT = Duration.ofMinutes(5);
 
@@ -49,21 +48,21 @@ public final class Succession {
         }
         if (record.held().filter(c -> c.node().equals(node.name())).isPresent()) {
             var bar = remediated(node).map(u -> u.refusal(node.name())).orElse(node.cordoned()
-                    ? Refusal.on(node.name(), "Cordoned",
+                    ? Refusal.on(node.name(), Reason.Cordoned,
                             "Node " + node.name()
                                     + " is cordoned. Running pods stay there; once they are drained"
                                     + " or deleted, the group starts on another owner.")
-                    : Refusal.on(node.name(), "Claimed", deaf(state, node).orElseGet(() -> slow(node))));
+                    : Refusal.on(node.name(), Reason.Claimed, deaf(state, node).orElseGet(() -> slow(node))));
             return new Owner(node.name(), true, Owner.TakeOver.ACTIVE, bar.reason(), bar.message());
         }
         if (state.declared().votesOnly(node.name())) {
-            return impossible(node, true, Refusal.on(node.name(), "VotesOnly",
+            return impossible(node, true, Refusal.on(node.name(), Reason.VotesOnly,
                     "Node " + node.name() + " is in spec.quorum.voters, so it never runs the group."));
         }
         return bar(state, record, node, asked).map(b -> impossible(node, true, b))
                 .or(() -> FlappingBackoff.of(state, node.name(), "").map(f -> new Owner(node.name(), true,
                         Owner.TakeOver.READY, f.reason(), f.message())))
-                .orElse(new Owner(node.name(), true, Owner.TakeOver.READY, "Eligible", slow(node)));
+                .orElse(new Owner(node.name(), true, Owner.TakeOver.READY, Reason.Eligible, slow(node)));
     }
 
     private static String slow(ObservedNode node) {
@@ -150,7 +149,7 @@ public final class Succession {
         return Relocations.tries(state, record, node.name())
                 ? Optional.empty()
                 : Lists.find(record.avoided(), a -> a.node().equals(node.name()) && a.until().isAfter(state.now()))
-                        .map(a -> new Refusal("Start on " + node.name(), "Avoided",
+                        .map(a -> new Refusal("Start on " + node.name(), Reason.Avoided,
                                 "Node " + node.name() + " is avoided until " + a.until() + Sentences.detail(a.reason())
                                         + ".",
                                 a.until().isAfter(state.now().plus(SHORT)) ? Lasts.UNTIL_CHANGED : Lasts.FOR_A_WHILE,
@@ -164,7 +163,7 @@ public final class Succession {
                 && last.filter(state.declared().hosts()::contains).filter(n -> !n.equals(node.name())).isPresent()
                 && !Relocations.target(state, node.name())
                         ? Optional
-                                .of(Refusal.on(node.name(), "FailoverNever",
+                                .of(Refusal.on(node.name(), Reason.FailoverNever,
                                         "Node " + node.name()
                                                 + " is excluded: the failover policy is Never, so the group waits for "
                                                 + last.get() + "."))
@@ -176,7 +175,7 @@ public final class Succession {
         var testimony = state.agents();
         return state.surroundings().podHasAgentVolume()
                 && testimony.availability().unavailable().containsKey(node.name())
-                        ? Optional.of(Refusal.passing("Start on " + node.name(), "NoAgent", deaf(state, node)
+                        ? Optional.of(Refusal.passing("Start on " + node.name(), Reason.NoAgent, deaf(state, node)
                                 .orElse("The agent on " + node.name()
                                         + " does not report to the operator. Check the pods of the DaemonSet quorate-agent.")))
                         : Optional.empty();
@@ -193,9 +192,10 @@ public final class Succession {
     public static Optional<Refusal> barrier(ObservedNode node) {
         var room = node.room();
         return Lists.find(room.barriers(), b -> true)
-                .map(b -> Refusal.on(node.name(), NOT_SCHEDULABLE, unschedulable(node, b)))
+                .map(b -> Refusal.on(node.name(), Reason.NotSchedulable, unschedulable(node, b)))
                 .or(() -> Lists.find(room.taints(), t -> true)
-                        .map(t -> Refusal.passing("Start on " + node.name(), NOT_SCHEDULABLE, unschedulable(node, t))));
+                        .map(t -> Refusal.passing("Start on " + node.name(), Reason.NotSchedulable,
+                                unschedulable(node, t))));
     }
 
     private static String unschedulable(ObservedNode node, String why) {
@@ -242,7 +242,7 @@ public final class Succession {
     private static Refusal passedOver(GroupState state, GroupRecord record, String node, String chosen) {
         var what = "Start on " + node;
         if (Relocations.target(state, chosen)) {
-            return Refusal.of(what, "Relocation", "A Relocation requests " + chosen + ".");
+            return Refusal.of(what, Reason.Relocation, "A Relocation requests " + chosen + ".");
         }
         var struck = struck(state, node, what);
         if (struck.isPresent() && state.node(chosen).struck().isEmpty()) {
@@ -261,23 +261,24 @@ public final class Succession {
             return softTaint.get();
         }
         if (Constraints.unkept(state, state.node(chosen)) < Constraints.unkept(state, state.node(node))) {
-            return Refusal.of(what, "LessPreferred",
+            return Refusal.of(what, Reason.LessPreferred,
                     "Node " + chosen + " satisfies more of the preferred constraints.");
         }
-        return Refusal.of(what, "MoreLoaded", "Other pods request " + percent(state, node) + " of " + node + " and "
-                + percent(state, chosen) + " of " + chosen + ".");
+        return Refusal.of(what, Reason.MoreLoaded,
+                "Other pods request " + percent(state, node) + " of " + node + " and "
+                        + percent(state, chosen) + " of " + chosen + ".");
     }
 
     /** Returns why other owners are preferred if the node has a {@code PreferNoSchedule} taint. */
     public static Optional<Refusal> softTaint(GroupState state, String node, String what) {
         return Lists.find(state.node(node).room().softTaints(), _ -> true)
-                .map(taint -> Refusal.passing(what, "LessPreferred",
+                .map(taint -> Refusal.passing(what, Reason.LessPreferred,
                         "Node " + node + " has the taint " + taint + ", so other owners are preferred."));
     }
 
     /** Why nothing is started there while another owner can serve. */
     public static Optional<Refusal> struck(GroupState state, String node, String what) {
-        return state.node(node).struck().map(f -> Refusal.of(what, "FenceUnderWay",
+        return state.node(node).struck().map(f -> Refusal.of(what, Reason.FenceUnderWay,
                 "NodeFence " + f.name() + " is still in progress and may power off " + node + "."));
     }
 

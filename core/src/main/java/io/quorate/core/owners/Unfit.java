@@ -1,5 +1,6 @@
 package io.quorate.core.owners;
 
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.step.Refusal;
 
@@ -10,5 +11,5 @@ import io.quorate.core.step.Refusal;
  */
 public record Unfit(ReleaseReason why, String message) {
 
-    public Refusal refusal(String node) { return Refusal.on(node, why.name(), message); }
+    public Refusal refusal(String node) { return Refusal.on(node, Reason.valueOf(why.name()), message); }
 }

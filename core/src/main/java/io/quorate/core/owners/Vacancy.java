@@ -1,8 +1,8 @@
 package io.quorate.core.owners;
 
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.NodeRecord;
-import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.state.Agents;
 import io.quorate.core.state.NodeHealth;
 import java.time.Instant;
@@ -14,8 +14,7 @@ import java.util.Set;
 /** An owner that a group with {@code spec.owners} should replace, and why. */
 public record Vacancy(String node, Cause cause) {
     /** The reasons for which an owner cannot take over, and another node might. */
-    private static final Set<String> OBSTACLES = Set.of(Succession.NOT_SCHEDULABLE, Capacity.NO_ROOM,
-            ReleaseReason.GroupIsThere.name());
+    private static final Set<Reason> OBSTACLES = Set.of(Reason.NotSchedulable, Reason.NoRoom, Reason.GroupIsThere);
 
     /** The causes, the most urgent first. */
     public enum Cause {

@@ -1,6 +1,7 @@
 package io.quorate.core.proof;
 
 import io.quorate.core.owners.Situation;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Machine;
@@ -17,7 +18,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -93,8 +93,8 @@ public final class Fencing {
                         why(s, node)));
     }
 
-    private static String why(Situation s, ObservedNode node) {
-        return s.silent(node.name()) ? s.state().standing(node.name()).reason() : "StopOverdue";
+    private static Reason why(Situation s, ObservedNode node) {
+        return s.silent(node.name()) ? s.state().standing(node.name()).reason() : Reason.StopOverdue;
     }
 
     /** Whether nothing but a fence will prove its end; one of another machine would not. */

@@ -1,7 +1,16 @@
 package io.quorate.core.record;
 
+import io.quorate.core.reason.Reason;
+import java.util.Map;
+
 /** The event texts for a new or a released claim. Each ends with the reason that the record stores. */
 public final class ClaimMessages {
+
+    private static final Map<Reason, String> START_CAUSES = Map.of(
+            Reason.FirstEligibleOwner, " because it is the first eligible owner",
+            Reason.QuorumRestored, " because quorum is restored",
+            Reason.RunAlways, " because spec.run is Always again",
+            Reason.VotersChanged, " because the set of voting nodes has changed");
 
     private ClaimMessages() {}
 
@@ -33,13 +42,8 @@ public final class ClaimMessages {
 
     /** Empty for a reason that another version has stored. */
     public static String cause(Decision decision) {
-        return switch (decision.reason()) {
-            case "FirstEligibleOwner" -> " because it is the first eligible owner";
-            case "QuorumRestored" -> " because quorum is restored";
-            case "RunAlways" -> " because spec.run is Always again";
-            case "VotersChanged" -> " because the set of voting nodes has changed";
-            default -> decision.left().map(why -> because(why, decision.from())).orElse("");
-        };
+        return Reason.parse(decision.reason()).map(START_CAUSES::get)
+                .or(() -> decision.left().map(why -> because(why, decision.from()))).orElse("");
     }
 
     private static String because(ReleaseReason reason, String node) {

@@ -1,5 +1,6 @@
 package io.quorate.core.record;
 
+import io.quorate.core.reason.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -7,8 +8,6 @@ import java.util.Optional;
 /** A past decision about who is active: one line of the group's history. */
 public record Decision(long epoch, Instant time, Action action, String from, String to, String reason, String evidence,
         Times times) {
-    /** The reason of an entry that {@link #changesVoters}. */
-    public static final String VOTERS_CHANGED = "VotersChanged";
 
     /** Why the node was left that it was on before; nothing if it was on none, or another version has said why. */
     public Optional<ReleaseReason> left() {
@@ -73,6 +72,6 @@ public record Decision(long epoch, Instant time, Action action, String from, Str
 
     /** Returns whether the entry only gave the running instances a new epoch with other voters. */
     public boolean changesVoters() {
-        return reason.equals(VOTERS_CHANGED);
+        return Reason.VotersChanged.matches(reason);
     }
 }

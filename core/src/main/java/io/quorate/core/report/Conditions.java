@@ -1,11 +1,19 @@
 package io.quorate.core.report;
 
+import static io.quorate.core.report.ConditionType.Active;
+import static io.quorate.core.report.ConditionType.Exclusive;
+import static io.quorate.core.report.ConditionType.Quorate;
+import static io.quorate.core.report.ConditionType.Ready;
+import static io.quorate.core.report.ConditionType.Stalled;
+import static io.quorate.core.report.ConditionType.Suspended;
+
 import io.quorate.core.fence.FenceTaint;
 import io.quorate.core.owners.DeletedOwners;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.proof.Fencing;
 import io.quorate.core.proof.Remedies;
 import io.quorate.core.proof.Sequence;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Instance;
@@ -72,10 +80,10 @@ final class Conditions {
         var pending = OwnerChange.refusal(s).map(Refusal::message).or(() -> DeletedOwners.remedy(s)).map(m -> " " + m)
                 .orElse("");
         return switch (quorum.verdict()) {
-            case YES -> new Condition("Quorate", Answer.TRUE, quorum.rule().title(), quorum.words() + pending);
-            case NO -> new Condition("Quorate", Answer.FALSE, "VotesMissing",
+            case YES -> Quorate.yes(quorum.rule().reason(), quorum.words() + pending);
+            case NO -> Quorate.no(Reason.VotesMissing,
                     quorum.words() + pending + ReadyToFailOver.twoNodes(s));
-            case OPEN -> new Condition("Quorate", Answer.UNKNOWN, undecided(),
+            case OPEN -> Quorate.unknown(undecided(),
                     quorum.words() + (s.holdsVotes()
                             ? " The instance keeps running because the agents still vote for it, but it cannot restart or move."
                             : " Nothing is started or stopped until it is clear whether the group has quorum."));
@@ -83,22 +91,24 @@ final class Conditions {
     }
 
     /** Whether it is the operator that does not see, the rule that cannot be applied, or the nodes that falter. */
-    private String undecided() {
+    private Reason undecided() {
         if (s.state().surroundings().wrong().isPresent()) {
-            return StalledCondition.INVALID_EXPRESSION;
+            return Reason.InvalidExpression;
         }
-        return s.list().stream().anyMatch(n -> s.state().standing(n).unseen()) ? "OperatorBlind" : "VotesUndecided";
+        return s.list().stream().anyMatch(n -> s.state().standing(n).unseen())
+                ? Reason.OperatorBlind
+                : Reason.VotesUndecided;
     }
 
     private Condition active() {
         if (s.state().recorded() instanceof Recorded.Unreadable(String why)) {
-            return new Condition("Active", Answer.UNKNOWN, "RecordUnreadable", why);
+            return Active.unknown(Reason.RecordUnreadable, why);
         }
         if (s.declared().deleting()) {
-            return no("Active", "Deleting", DELETING);
+            return Active.no(Reason.Deleting, DELETING);
         }
         if (!s.unknowns().isEmpty()) {
-            return new Condition("Active", Answer.UNKNOWN, "RecordLost",
+            return Active.unknown(Reason.RecordLost,
                     Remedies.pods(s.unknowns()) + NOT_RECORDED);
         }
         var held = s.record().held();
@@ -107,18 +117,18 @@ final class Conditions {
         }
         if (s.lost(held.get().node()) || s.stillDown(held.get().node())) {
             var answer = s.record().unsettled().isEmpty() ? Answer.FALSE : Answer.UNKNOWN;
-            return new Condition("Active", answer, "NodeSilent",
+            return new Condition(Active, answer, Reason.NodeSilent,
                     Sentences.join(s.state().standing(held.get().node()).describe(held.get().node()),
                             FailoverProgress.downSince(s, s.state().node(held.get().node())), paused(),
-                            Failover.refusal(s).filter(r -> !r.reason().equals("EvidenceMissing"))
+                            Failover.refusal(s).filter(r -> r.reason() != Reason.EvidenceMissing)
                                     .map(Refusal::message).orElse("")));
         }
         return gravest().map(this::underWay).or(() -> onUnreadyNode(held.get().node()))
-                .or(() -> unreportedExit(held.get().node())).orElseGet(() -> new Condition(
-                        "Active", Answer.TRUE, "InstancesReady",
+                .or(() -> unreportedExit(held.get().node())).orElseGet(() -> Active.yes(Reason.InstancesReady,
                         podNames()
                                 + (shown.size() > 1 && Lists
-                                        .filter(shown, r -> !r.pod().isEmpty() && r.state().equals("Ready")).size() > 1
+                                        .filter(shown, r -> !r.pod().isEmpty() && r.state() == Report.State.Ready)
+                                        .size() > 1
                                                 ? " are ready on "
                                                 : " is ready on ")
                                 + held.get().node() + "."
@@ -133,7 +143,7 @@ final class Conditions {
     private Optional<Condition> onUnreadyNode(String node) {
         var health = s.state().standing(node);
         return health.heard() && health != NodeHealth.ONLINE
-                ? Optional.of(new Condition("Active", Answer.UNKNOWN, "NodeNotReady",
+                ? Optional.of(Active.unknown(Reason.NodeNotReady,
                         Sentences.join(health.describe(node),
                                 "The status of " + podNames() + " may be out of date.", paused(),
                                 Failover.refusal(s).map(r -> r.what() + " is on hold. " + r.message()).orElse(""))))
@@ -149,7 +159,7 @@ final class Conditions {
         return s.record().unsettled().stream().flatMap(i -> s.pod(i).stream())
                 .flatMap(pod -> pod.containers().stream()
                         .filter(c -> c.state() == ObservedContainer.State.RUNNING && exited.contains(c.id()))
-                        .map(c -> no("Active", "InstanceNotReady", "Container " + c.name() + " of " + pod.name()
+                        .map(c -> Active.no(Reason.InstanceNotReady, "Container " + c.name() + " of " + pod.name()
                                 + " has exited, but the kubelet still reports it as running. Check the kubelet and the container"
                                 + " runtime on " + node + ".")))
                 .findFirst();
@@ -159,7 +169,7 @@ final class Conditions {
     private String podNames() {
         var names = "";
         for (var resource : shown) {
-            if (!resource.pod().isEmpty() && resource.state().equals("Ready")) {
+            if (!resource.pod().isEmpty() && resource.state() == Report.State.Ready) {
                 names = names.isEmpty() ? resource.pod() : names + ", " + resource.pod();
             }
         }
@@ -182,15 +192,15 @@ final class Conditions {
 
     private Condition inactive() {
         if (stopped()) {
-            return no("Active", "Stopped", STOPPED);
+            return Active.no(Reason.Stopped, STOPPED);
         }
         if (s.quorum().no() && (s.record().unsettled().isEmpty() || s.halt().isPresent())) {
-            return no("Active", "Suspended", "Quorum is lost. " + s.quorum().words());
+            return Active.no(Reason.Suspended, "Quorum is lost. " + s.quorum().words());
         }
         return doubts.isEmpty() || s.record().unsettled().stream().allMatch(Instance::ungated)
                 ? idle()
                 : stopping()
-                        .orElseGet(() -> no("Active", "EvidenceMissing", Sentences.join(awaitingProof(), paused())));
+                        .orElseGet(() -> Active.no(Reason.EvidenceMissing, Sentences.join(awaitingProof(), paused())));
     }
 
     /** As asked, and proven. */
@@ -215,7 +225,7 @@ final class Conditions {
                 && doubts.stream().map(Doubt::instance).allMatch(i -> s.pod(i).isPresent() && s.online(i.node())
                         && !s.replaced(i) && !i.ungated() && !Fencing.overdue(s, i));
         return orderly && s.declared().run() != Declaration.Run.PAUSED
-                ? Optional.of(no("Active", "Stopping", Remedies.names(doubts.stream().map(Doubt::instance).toList())
+                ? Optional.of(Active.no(Reason.Stopping, Remedies.names(doubts.stream().map(Doubt::instance).toList())
                         + (doubts.size() > 1 ? " are" : " is") + " being stopped."))
                 : Optional.empty();
     }
@@ -237,9 +247,9 @@ final class Conditions {
         var runs = !s.record().unsettled().isEmpty();
         for (var resource : s.declared().resources()) {
             var one = Lists.find(shown, x -> x.resource().equals(resource.name()))
-                    .orElse(new Shown(resource.name(), "None", "", "", "", ""));
-            if (!one.state().equals("Ready") && !(runs && resource.workload() && Sequence.done(s, resource))
-                    && !(ScheduledRuns.isOnTrack(s, resource) && !one.state().equals("InDoubt")
+                    .orElse(new Shown(resource.name(), Report.State.Waiting, "", "", "", ""));
+            if (one.state() != Report.State.Ready && !(runs && resource.workload() && Sequence.done(s, resource))
+                    && !(ScheduledRuns.isOnTrack(s, resource) && one.state() != Report.State.InDoubt
                             && othersRun(resource))) {
                 return Optional.of(one);
             }
@@ -254,13 +264,13 @@ final class Conditions {
     private Condition underWay(Shown resource) {
         var node = s.record().held().map(Claim::node).orElse("");
         return switch (resource.state()) {
-            case "Starting" -> notOpened(resource) && StartBlockers.refusal(s).isPresent()
+            case Starting -> notOpened(resource) && StartBlockers.refusal(s).isPresent()
                     ? idle()
                     : obstacle(resource).orElseGet(() -> unready(resource, node));
-            case "InDoubt" -> no("Active", "EvidenceMissing", awaitingProof());
-            case "Stopping" -> no("Active", "Stopping", resource.pod() + " on "
+            case InDoubt -> Active.no(Reason.EvidenceMissing, awaitingProof());
+            case Stopping -> Active.no(Reason.Stopping, resource.pod() + " on "
                     + s.record().instance(resource.podUid()).map(Instance::node).orElse(node) + " is being stopped.");
-            default -> idle();
+            case Waiting, Ready -> idle();
         };
     }
 
@@ -270,10 +280,10 @@ final class Conditions {
         var why = Sentences.detail(resource.message()) + ".";
         var unmoved = ClaimReview.unmoved(s).map(r -> "The group is not moved. " + r.message()).orElse("");
         return started
-                ? no("Active", "InstanceNotReady",
+                ? Active.no(Reason.InstanceNotReady,
                         Sentences.join(resource.pod() + " on " + node + " is not ready" + why,
                                 unmoved, stays(resource, node), lame(node)))
-                : no("Active", "Starting",
+                : Active.no(Reason.Starting,
                         Sentences.join(FailoverProgress.origin(s), resource.pod() + " is starting on " + node + why,
                                 unmoved, lame(node)));
     }
@@ -307,7 +317,7 @@ final class Conditions {
     private Optional<Condition> obstacle(Shown resource) {
         return s.declared().workloads().stream().filter(r -> r.name().equals(resource.resource()))
                 .flatMap(r -> StartBlockers.obstacle(s, r).stream()).findFirst()
-                .map(r -> no("Active", r.reason(), r.message()));
+                .map(r -> Active.no(r.reason(), r.message()));
     }
 
     /** What keeps the next step from being taken; if nothing does, it is being taken. */
@@ -317,12 +327,12 @@ final class Conditions {
                 .findFirst();
         var refusal = StartBlockers.refusal(s).or(() -> next.flatMap(r -> StartBlockers.obstacle(s, r)))
                 .or(() -> s.declared().resources().stream().filter(r -> !r.workload() && !Sequence.ready(s, r))
-                        .map(r -> Refusal.of("", "WaitsForObject",
+                        .map(r -> Refusal.of("", Reason.WaitsForObject,
                                 "Resource " + r.name() + " is not ready: " + shown.stream()
                                         .filter(x -> x.resource().equals(r.name())).map(Shown::message).findFirst()
                                         .orElse("")))
                         .findFirst());
-        return refusal.map(r -> no("Active", r.reason(), r.message())).orElseGet(() -> no("Active", "Starting",
+        return refusal.map(r -> Active.no(r.reason(), r.message())).orElseGet(() -> Active.no(Reason.Starting,
                 s.candidates().stream().filter(p -> next.filter(r -> r.name().equals(p.resource())).isPresent())
                         .map(ObservedPod::name).findFirst().orElse("A pod")
                         + " is being released from the scheduling gate."));
@@ -330,10 +340,10 @@ final class Conditions {
 
     private Condition exclusive() {
         if (s.state().recorded() instanceof Recorded.Unreadable(String why)) {
-            return new Condition("Exclusive", Answer.UNKNOWN, "RecordUnreadable", why);
+            return Exclusive.unknown(Reason.RecordUnreadable, why);
         }
         if (!s.unknowns().isEmpty() && !s.declared().deleting()) {
-            return no("Exclusive", "EvidenceMissing",
+            return Exclusive.no(Reason.EvidenceMissing,
                     Remedies.pods(s.unknowns()) + NOT_RECORDED);
         }
         var found = s.record().unsettled(Instance::ungated);
@@ -342,55 +352,55 @@ final class Conditions {
             var deleted = s.ungated().isEmpty()
                     && found.stream().allMatch(i -> s.pod(i).map(ObservedPod::deleted).orElse(true));
             if (deleted) {
-                return no("Exclusive", "NotGated",
+                return Exclusive.no(Reason.NotGated,
                         names + " never passed the scheduling gate."
                                 + " The deletion has begun, but the stop is not proven yet.");
             }
-            return no("Exclusive", "NotGated", names
+            return Exclusive.no(Reason.NotGated, names
                     + " never passed the scheduling gate and may be running. The group adopts such a"
                     + " pod in place once it is the only instance and runs on an online owner"
                     + (s.declared().run() == Declaration.Run.ALWAYS ? "" : ", provided that spec.run is Always")
                     + ". Otherwise, delete the pod.");
         }
         if (doubts.isEmpty() && s.declared().deleting()) {
-            return new Condition("Exclusive", Answer.UNKNOWN, "Deleting", DELETING);
+            return Exclusive.unknown(Reason.Deleting, DELETING);
         }
         return doubts.isEmpty()
-                ? new Condition("Exclusive", Answer.TRUE, "NoOtherInstance", "No other instance can be running.")
-                : no("Exclusive", "EvidenceMissing", doubted(s, doubts));
+                ? Exclusive.yes(Reason.NoOtherInstance, "No other instance can be running.")
+                : Exclusive.no(Reason.EvidenceMissing, doubted(s, doubts));
     }
 
     private Condition suspended() {
         if (s.state().recorded() instanceof Recorded.Unreadable(String why)) {
-            return new Condition("Suspended", Answer.UNKNOWN, "RecordUnreadable", why);
+            return Suspended.unknown(Reason.RecordUnreadable, why);
         }
         if (s.declared().deleting()) {
-            return no("Suspended", "Deleting", DELETING);
+            return Suspended.no(Reason.Deleting, DELETING);
         }
         if (!s.quorum().no()) {
-            return no("Suspended", s.quorum().yes() ? "Quorate" : undecided(), "");
+            return Suspended.no(s.quorum().yes() ? Reason.Quorate : undecided(), "");
         }
         if (stopped()) {
-            return no("Suspended", "Stopped", STOPPED);
+            return Suspended.no(Reason.Stopped, STOPPED);
         }
         if (s.record().unsettled().isEmpty() && s.ungated().isEmpty() && s.unknowns().isEmpty()
                 && s.record().held().isEmpty()) {
-            return new Condition("Suspended", Answer.TRUE, "VotesMissing",
+            return Suspended.yes(Reason.VotesMissing,
                     Sentences.join("Quorum is lost, and all pods are proven stopped.",
                             s.declared().run() == Declaration.Run.ALWAYS ? resumes() : paused()));
         }
         if (s.declared().run() == Declaration.Run.PAUSED) {
-            return no("Suspended", "Paused",
+            return Suspended.no(Reason.Paused,
                     "Quorum is lost, but spec.run is Paused: running pods"
                             + " keep running, and nothing is started or moved.");
         }
         if (s.declared().quorum().onLoss() == QuorumPolicy.OnLoss.FREEZE
                 && (s.record().held().isPresent() || s.contradictory())) {
-            return no("Suspended", "Frozen",
+            return Suspended.no(Reason.Frozen,
                     "Quorum is lost, but spec.quorum.onLoss is Freeze: running"
                             + " pods keep running, and nothing is started or moved.");
         }
-        return no("Suspended", "StopNotProven", (s.record().unsettled().isEmpty()
+        return Suspended.no(Reason.StopNotProven, (s.record().unsettled().isEmpty()
                 ? Remedies.pods(Stream.concat(s.ungated().stream(), s.unknowns().stream()).toList())
                 : Remedies.names(s.record().unsettled()))
                 + " may still be running. Quorum is lost, but the stop is not proven yet.");
@@ -404,8 +414,8 @@ final class Conditions {
     }
 
     private Condition stalled() {
-        return stall.map(r -> new Condition("Stalled", Answer.TRUE, r.reason(), r.message()))
-                .orElseGet(() -> no("Stalled", "NoPersonNeeded", ""));
+        return stall.map(r -> Stalled.yes(r.reason(), r.message()))
+                .orElseGet(() -> Stalled.no(Reason.NoPersonNeeded, ""));
     }
 
     /**
@@ -418,24 +428,24 @@ final class Conditions {
         var active = rest.get(1);
         var exclusive = rest.get(2);
         if (stalled.answer() == Answer.TRUE) {
-            return no("Ready", stalled.reason(), stalled.message());
+            return Ready.no(stalled.reason(), stalled.message());
         }
         if (exclusive.answer() == Answer.TRUE && stopped()) {
-            return new Condition("Ready", Answer.TRUE, "Stopped", STOPPED);
+            return Ready.yes(Reason.Stopped, STOPPED);
         }
         if (exclusive.answer() == Answer.TRUE && atRest().isPresent()) {
-            return new Condition("Ready", Answer.TRUE, "NothingToRun", atRest().get());
+            return Ready.yes(Reason.NothingToRun, atRest().get());
         }
         if (quorate.answer() == Answer.FALSE) {
-            return no("Ready", quorate.reason(), quorate.message());
+            return Ready.no(quorate.reason(), quorate.message());
         }
         if (active.answer() != Answer.TRUE) {
-            return new Condition("Ready", Answer.FALSE, active.reason(), active.message());
+            return Ready.no(active.reason(), active.message());
         }
         if (exclusive.answer() != Answer.TRUE) {
-            return no("Ready", exclusive.reason(), exclusive.message());
+            return Ready.no(exclusive.reason(), exclusive.message());
         }
-        return new Condition("Ready", Answer.TRUE, "Active",
+        return Ready.yes(Reason.Active,
                 "The group is active on " + s.record().held().map(Claim::node).orElse("") + " under epoch "
                         + s.record().epoch()
                         + "." + leftOut());
@@ -459,9 +469,5 @@ final class Conditions {
                         ? " (a different machine now has that name)"
                         : s.node(i.node()).map(n -> " (" + s.state().standing(n.name()).words() + ")").orElse("")))
                 .collect(Collectors.joining(". ")) + ".";
-    }
-
-    private static Condition no(String type, String reason, String message) {
-        return new Condition(type, Answer.FALSE, reason, message);
     }
 }

@@ -2,8 +2,8 @@ package io.quorate.core.report;
 
 import io.quorate.core.owners.Capacity;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Lists;
-import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.spec.FailoverPolicy;
 import io.quorate.core.state.NextPods;
 import io.quorate.core.state.ObservedNode;
@@ -35,7 +35,7 @@ final class FailoverRisks {
     static boolean choiceMayChange(Situation then) {
         return then.declared().failover().kind() == FailoverPolicy.Kind.LEAST_LOADED
                 || !then.declared().constraints().isEmpty()
-                || Lists.any(then.owners(), o -> o.reason().equals(Capacity.NO_ROOM)
-                        || o.reason().equals(ReleaseReason.GroupIsThere.name()));
+                || Lists.any(then.owners(), o -> o.reason() == Reason.NoRoom
+                        || o.reason() == Reason.GroupIsThere);
     }
 }

@@ -19,10 +19,10 @@ final class PoolConditions {
             return conditions;
         }
         var status = SelectionStatus.of(s);
-        var stalled = Lists.any(conditions, c -> c.type().equals("Stalled") && c.answer() == Answer.TRUE);
+        var stalled = Lists.any(conditions, c -> c.type() == ConditionType.Stalled && c.answer() == Answer.TRUE);
         return Stream
                 .concat(conditions.stream().map(c -> s.list().isEmpty() ? withoutOwners(c, s, status, stalled) : c),
-                        Stream.of(condition("OwnersSelected", status.complete(), status)))
+                        Stream.of(condition(ConditionType.OwnersSelected, status.complete(), status)))
                 .toList();
     }
 
@@ -32,16 +32,16 @@ final class PoolConditions {
         var overdue = s.declared().run() == Declaration.Run.ALWAYS
                 && !pool.created().plus(pool.replaceAfter()).isAfter(s.state().now());
         return switch (condition.type()) {
-            case "Quorate", "Active", "Suspended" -> condition(condition.type(), false, status);
-            case "Ready" -> stalled || condition.answer() == Answer.TRUE && !overdue
+            case Quorate, Active, Suspended -> condition(condition.type(), false, status);
+            case Ready -> stalled || condition.answer() == Answer.TRUE && !overdue
                     ? condition
                     : condition(condition.type(), false, status);
-            case "Stalled" -> stalled || !overdue ? condition : condition(condition.type(), true, status);
+            case Stalled -> stalled || !overdue ? condition : condition(condition.type(), true, status);
             default -> condition;
         };
     }
 
-    private static Condition condition(String type, boolean answer, SelectionStatus status) {
+    private static Condition condition(ConditionType type, boolean answer, SelectionStatus status) {
         return new Condition(type, answer ? Answer.TRUE : Answer.FALSE, status.reason(), status.message());
     }
 }

@@ -3,13 +3,12 @@ package io.quorate.core.report;
 import io.quorate.core.owners.DeletedOwners;
 import io.quorate.core.owners.Quorum;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.Sentences;
-import io.quorate.core.report.Report.Answer;
 import io.quorate.core.report.Report.Condition;
-import io.quorate.core.rules.NextPod;
 import io.quorate.core.rules.OwnerChange;
 import io.quorate.core.rules.Revocation;
 import io.quorate.core.rules.StartBlockers;
@@ -30,13 +29,13 @@ import java.util.TreeSet;
  */
 record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
 
-    private static final String TYPE = "ReadyToFailOver";
+    private static final ConditionType TYPE = ConditionType.ReadyToFailOver;
 
     static ReadyToFailOver of(Situation s) {
         var active = s.record().held().map(Claim::node);
         var leavingFor = FailoverProgress.nextNode(s);
         if (active.isEmpty()) {
-            return new ReadyToFailOver(new Condition(TYPE, Answer.FALSE, "NotActive",
+            return new ReadyToFailOver(TYPE.no(Reason.NotActive,
                     leavingFor.map(n -> "The group starts next on " + n + ".").orElse("")), leavingFor);
         }
         var impossible = groupObstacle(s, active.get());
@@ -53,27 +52,27 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
     /** Returns what prevents a failover whichever owner would be next. */
     private static Optional<Condition> groupObstacle(Situation s, String active) {
         if (s.declared().run() != Declaration.Run.ALWAYS) {
-            return Optional.of(new Condition(TYPE, Answer.FALSE,
-                    s.declared().run() == Declaration.Run.PAUSED ? "Paused" : "Stopped",
+            return Optional.of(TYPE.no(
+                    s.declared().run() == Declaration.Run.PAUSED ? Reason.Paused : Reason.Stopped,
                     "The group does not fail over because spec.run is not Always."));
         }
         var pending = OwnerChange.refusal(s);
         if (pending.isPresent()) {
-            return Optional.of(new Condition(TYPE, Answer.FALSE, pending.get().reason(), pending.get().message()));
+            return Optional.of(TYPE.no(pending.get().reason(), pending.get().message()));
         }
         if (!s.quorum().yes()) {
-            return Optional.of(new Condition(TYPE, Answer.FALSE, "NotQuorate", s.quorum().words()));
+            return Optional.of(TYPE.no(Reason.NotQuorate, s.quorum().words()));
         }
         var fatal = s.quorum().spare()
                 ? List.<String>of()
                 : Lists.filter(s.list(), n -> !Quorum.without(s.state(), s.list(), n).yes());
         if (!fatal.isEmpty()) {
-            return Optional.of(new Condition(TYPE, Answer.FALSE, "NoMargin",
+            return Optional.of(TYPE.no(Reason.NoMargin,
                     "The group would lose quorum if " + String.join(" or ", fatal) + " failed."
                             + DeletedOwners.remedy(s).map(r -> " " + r).orElse("") + twoNodes(s)));
         }
         if (s.state().surroundings().vitalToControlPlane().contains(active)) {
-            return Optional.of(new Condition(TYPE, Answer.FALSE, "ControlPlaneAtRisk", "If " + active
+            return Optional.of(TYPE.no(Reason.ControlPlaneAtRisk, "If " + active
                     + " failed, the API server would fail with it, and nothing could start elsewhere. Run the group on another node,"
                     + " or give the control plane three nodes."));
         }
@@ -83,17 +82,17 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
     private static Condition withSuccessor(Situation s, Situation then, ObservedNode node) {
         var refusing = s.state().surroundings().refusing();
         if (refusing.isPresent()) {
-            return new Condition(TYPE, Answer.FALSE, NextPod.REFUSED,
+            return TYPE.no(Reason.PodRefused,
                     "If " + node.name() + " failed, the API server would reject the replacement pod: "
                             + refusing.get());
         }
         return proof(s, node).map(p -> promise(s, then, node, p))
                 .or(() -> awaitsAgent(s)
-                        ? Optional.of(new Condition(TYPE, Answer.UNKNOWN, "Starting",
+                        ? Optional.of(TYPE.unknown(Reason.Starting,
                                 "The agent on " + node.name()
                                         + " has not reported yet whether it can self-fence the group's pods."))
                         : Optional.empty())
-                .orElseGet(() -> new Condition(TYPE, Answer.FALSE, "NoFencing", "If " + node.name()
+                .orElseGet(() -> TYPE.no(Reason.NoFencing, "If " + node.name()
                         + " failed, an administrator would have to confirm that it is powered off. "
                         + remedy(node.fencer()) + votes(s)));
     }
@@ -104,12 +103,12 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
                 ? List.<NextPods.Risk>of()
                 : FailoverRisks.of(s, node, s.state().node(successor));
         if (!risks.isEmpty()) {
-            return new Condition(TYPE, Answer.UNKNOWN, risks.getFirst().reason().name(),
+            return TYPE.unknown(risks.getFirst().reason(),
                     Sentences.join("If " + node.name() + " fails, the group tries "
                             + successor + " once " + node.name() + proof + ".",
                             Sentences.join(risks.stream().map(NextPods.Risk::message).toList())));
         }
-        return new Condition(TYPE, Answer.TRUE, "SuccessorReady",
+        return TYPE.yes(Reason.SuccessorReady,
                 "If " + node.name() + " fails, the group starts on " + successor
                         + " once " + node.name() + proof + "."
                         + (FailoverRisks.choiceMayChange(then)
@@ -138,11 +137,11 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
 
     private static Condition blocked(Situation then, String active, Refusal refusal) {
         var lost = "If " + active + " failed, ";
-        return refusal.reason().equals(StartBlockers.NO_OWNER)
-                ? new Condition(TYPE, Answer.FALSE, "NoSuccessor",
+        return refusal.reason() == Reason.NoEligibleOwner
+                ? TYPE.no(Reason.NoSuccessor,
                         Sentences.join(lost + "no other owner could take over.",
                                 StartBlockers.barred(Lists.filter(then.owners(), o -> !o.node().equals(active)))))
-                : new Condition(TYPE, Answer.FALSE, refusal.reason(),
+                : TYPE.no(refusal.reason(),
                         lost + "the group could not start elsewhere. " + refusal.message());
     }
 

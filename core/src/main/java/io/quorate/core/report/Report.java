@@ -5,6 +5,7 @@ import io.quorate.core.owners.Quorum;
 import io.quorate.core.owners.Relocations;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.proof.Settlement;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Avoidance;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Decision;
@@ -39,7 +40,12 @@ public record Report(Optional<String> activeNode, long epoch, Quorum quorum, Lis
         Optional<Recovery> recovery, List<Condition> conditions, Optional<String> nextNode, List<HeldPod> heldPods) {
 
     /** A resource, its instance if it has one, and its state in one word of the API. */
-    public record Shown(String resource, String state, String pod, String podUid, String reason, String message) {}
+    public record Shown(String resource, State state, String pod, String podUid, String reason, String message) {}
+
+    /** The states of a resource. The names are part of the API. */
+    public enum State {
+        Waiting, Starting, Ready, Stopping, InDoubt
+    }
 
     /**
      * An instance in doubt.
@@ -60,7 +66,7 @@ public record Report(Optional<String> activeNode, long epoch, Quorum quorum, Lis
     }
 
     /** One condition. */
-    public record Condition(String type, Answer answer, String reason, String message) {}
+    public record Condition(ConditionType type, Answer answer, Reason reason, String message) {}
 
     public Report {
         owners = List.copyOf(owners);
@@ -79,8 +85,8 @@ public record Report(Optional<String> activeNode, long epoch, Quorum quorum, Lis
     }
 
     /** The condition of this type. */
-    public Condition condition(String type) {
-        return Lists.find(conditions, c -> c.type().equals(type)).orElseThrow();
+    public Condition condition(ConditionType type) {
+        return Lists.find(conditions, c -> c.type() == type).orElseThrow();
     }
 
     /** The NodeFences that the group waits for. */
@@ -178,31 +184,33 @@ public record Report(Optional<String> activeNode, long epoch, Quorum quorum, Lis
         if (!resource.workload()) {
             var object = s.state().surroundings().objects().get(resource.name());
             return Optional
-                    .of(new Shown(resource.name(), object != null && object.yes() ? "Ready" : "Waiting", "", "", "",
+                    .of(new Shown(resource.name(), object != null && object.yes() ? State.Ready : State.Waiting, "", "",
+                            "",
                             object == null ? "the object has not been read yet" : object.reason()));
         }
         var unsettled = s.record().unsettled(resource.name());
         if (unsettled.isEmpty()) {
-            var reason = StartBlockers.blocked(s, resource).filter(b -> b.reason().equals("WaitsForResource"));
+            var reason = StartBlockers.blocked(s, resource).filter(b -> b.reason() == Reason.WaitsForResource);
             return Lists.find(s.candidates(), p -> p.resource().equals(resource.name()))
-                    .map(p -> new Shown(resource.name(), "Waiting", p.name(), p.uid(),
-                            reason.map(Refusal::reason).orElse("Gated"), reason.map(Refusal::message).orElse("")));
+                    .map(p -> new Shown(resource.name(), State.Waiting, p.name(), p.uid(),
+                            reason.map(r -> r.reason().name()).orElse("Gated"),
+                            reason.map(Refusal::message).orElse("")));
         }
         var instance = unsettled.getFirst();
         var pod = s.pod(instance);
         return Optional
-                .of(new Shown(resource.name(), pod.map(p -> word(s, instance, p)).orElse("InDoubt"), instance.pod(),
+                .of(new Shown(resource.name(), pod.map(p -> word(s, instance, p)).orElse(State.InDoubt), instance.pod(),
                         instance.podUid(), "", pod.map(ObservedPod::trouble).orElse("")));
     }
 
-    private static String word(Situation s, Instance instance, ObservedPod pod) {
+    private static State word(Situation s, Instance instance, ObservedPod pod) {
         if (s.replaced(instance)) {
-            return "InDoubt";
+            return State.InDoubt;
         }
         var leaving = !instance.ungated() && !pod.gate() && !s.record().rightful(instance) && !s.contradictory();
         if (pod.deleted() || leaving) {
-            return s.online(instance.node()) ? "Stopping" : "InDoubt";
+            return s.online(instance.node()) ? State.Stopping : State.InDoubt;
         }
-        return inDoubt(s, instance) ? "InDoubt" : pod.ready() ? "Ready" : "Starting";
+        return inDoubt(s, instance) ? State.InDoubt : pod.ready() ? State.Ready : State.Starting;
     }
 }

@@ -1,12 +1,12 @@
 package io.quorate.core.report;
 
-import io.quorate.core.owners.Capacity;
 import io.quorate.core.owners.FlappingBackoff;
 import io.quorate.core.owners.Relocations;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.owners.Vacancy;
 import io.quorate.core.proof.Fencing;
 import io.quorate.core.proof.Sequence;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.Workload;
 import io.quorate.core.rules.ClaimReview;
@@ -18,7 +18,6 @@ import io.quorate.core.rules.Unready;
 import io.quorate.core.rules.WorkloadFailure;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.Heartbeat;
-import io.quorate.core.state.NextPods;
 import io.quorate.core.state.NodeHealth;
 import io.quorate.core.state.Recorded;
 import io.quorate.core.step.Refusal;
@@ -86,9 +85,9 @@ public final class RequeueAfter {
 
     /** Whether the group would be elsewhere, and an owner has no room for it. */
     private boolean wantsRoom(Report report, List<Refusal> refusals) {
-        return Lists.any(s.owners(), o -> o.reason().equals(Capacity.NO_ROOM)) && (Failback.wantsRoom(s)
+        return Lists.any(s.owners(), o -> o.reason() == Reason.NoRoom) && (Failback.wantsRoom(s)
                 || Lists.any(report.asked(), a -> a.phase() == Relocations.Phase.WAITING)
-                || Lists.any(refusals, r -> r.reason().equals("NoEligibleOwner")));
+                || Lists.any(refusals, r -> r.reason() == Reason.NoEligibleOwner));
     }
 
     /** Returns whether a seal becomes evidence once the node has missed a renewal. */
@@ -174,9 +173,9 @@ public final class RequeueAfter {
         }
         // A fence that nobody says to wait for any more is given up.
         return !report.fences().isEmpty() || s.state().surroundings().refusing().isPresent()
-                || Lists.any(s.state().surroundings().nextPods().risks(), r -> r.reason() == NextPods.Reason.PodRefused)
+                || Lists.any(s.state().surroundings().nextPods().risks(), r -> r.reason() == Reason.PodRefused)
                 || s.declared().run() == Declaration.Run.ALWAYS
-                        && (report.condition("Ready").answer() != Report.Answer.TRUE
-                                || report.condition("Active").answer() != Report.Answer.TRUE);
+                        && (report.condition(ConditionType.Ready).answer() != Report.Answer.TRUE
+                                || report.condition(ConditionType.Active).answer() != Report.Answer.TRUE);
     }
 }

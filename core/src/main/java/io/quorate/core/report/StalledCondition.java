@@ -4,11 +4,11 @@ import io.quorate.core.owners.DeletedOwners;
 import io.quorate.core.owners.FailureBackoff;
 import io.quorate.core.owners.Owner;
 import io.quorate.core.owners.Situation;
-import io.quorate.core.owners.Succession;
 import io.quorate.core.owners.Unsatisfiable;
 import io.quorate.core.proof.Fencing;
 import io.quorate.core.proof.Remedies;
 import io.quorate.core.proof.Sealing;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Instance;
@@ -43,26 +43,25 @@ import java.util.stream.Collectors;
 /** Where a person is needed, and for what; the gravest first. */
 final class StalledCondition {
 
-    static final String INVALID_EXPRESSION = "InvalidExpression";
     private static final String WHAT = "Stalled";
-    private static final String AVOIDED = "Avoided";
 
-    private static final Set<String> ENDS = Set.of("NotWithGroup", "GroupIsThere", "NotReady", "FailoverNever");
+    private static final Set<Reason> ENDS = Set.of(Reason.NotWithGroup, Reason.GroupIsThere, Reason.NotReady,
+            Reason.FailoverNever);
 
     private StalledCondition() {}
 
     static Optional<Refusal> of(Situation s, List<Doubt> doubts) {
         if (s.state().recorded() instanceof Recorded.Unreadable(String why)) {
-            return refuse("RecordUnreadable", why);
+            return refuse(Reason.RecordUnreadable, why);
         }
         if (s.contradictory() && several(s)) {
-            return refuse("Contradiction",
+            return refuse(Reason.Contradiction,
                     "Several instances may be running, and Quorate cannot tell which one is right: "
                             + Remedies.names(s.record().unsettled()) + ". Stop all but one with `kubectl -n "
                             + s.declared().namespace() + " delete pod NAME`.");
         }
         if (!s.declared().deleting() && misplaced(s)) {
-            return refuse("Contradiction",
+            return refuse(Reason.Contradiction,
                     Remedies.names(s.record().unsettled().stream().filter(Instance::ungated).toList())
                             + " never passed the scheduling gate and may be running where the group is"
                             + " not allowed to run. Delete each such pod with `kubectl -n "
@@ -76,7 +75,7 @@ final class StalledCondition {
                 }
             }
             if (!problems.isEmpty()) {
-                return refuse("InvalidWorkload", Sentences.join(problems.stream().sorted().toList()));
+                return refuse(Reason.InvalidWorkload, Sentences.join(problems.stream().sorted().toList()));
             }
         }
         return expression(s).or(() -> pending(s)).or(() -> gone(s)).or(() -> fence(s, doubts)).or(() -> lost(s))
@@ -96,14 +95,14 @@ final class StalledCondition {
     private static Optional<Refusal> expression(Situation s) {
         return s.declared().deleting()
                 ? Optional.empty()
-                : s.state().surroundings().wrong().flatMap(why -> refuse(INVALID_EXPRESSION, why));
+                : s.state().surroundings().wrong().flatMap(why -> refuse(Reason.InvalidExpression, why));
     }
 
     /** What runs on is of no resource in the spec, and a pod waits for it at the gate, or it was to be adopted. */
     private static Optional<Refusal> unnamed(Situation s) {
         return s.declared().deleting() || s.candidates().isEmpty() && s.record().unsettled(Instance::ungated).isEmpty()
                 ? Optional.empty()
-                : StartBlockers.undeclared(s).filter(r -> r.reason().equals(StartBlockers.UNKNOWN_RESOURCE))
+                : StartBlockers.undeclared(s).filter(r -> r.reason() == Reason.UnknownResource)
                         .flatMap(r -> refuse(r.reason(), r.message()));
     }
 
@@ -116,7 +115,9 @@ final class StalledCondition {
                 && WorkloadFailure.of(s, n.name()).isEmpty()).isPresent()
                 && !Lists.any(s.declared().workloads(), r -> !Lists.any(s.record().unsettled(r.name()),
                         i -> s.pod(i).filter(p -> !p.gate() && !p.deleted()).isPresent()));
-        return runs || !s.quorum().yes() ? Optional.empty() : StartBlockers.refusal(s).filter(OwnerChange::keeps);
+        return runs || !s.quorum().yes()
+                ? Optional.empty()
+                : StartBlockers.refusal(s).filter(r -> r.reason() == Reason.OwnersPending);
     }
 
     /** Found where the group cannot adopt it: not on an owner, or not alone. */
@@ -145,7 +146,7 @@ final class StalledCondition {
         var waits = s.declared().run() == Declaration.Run.PAUSED || !s.quorum().yes();
         return lost.isEmpty() || waits && !s.declared().deleting()
                 ? Optional.empty()
-                : refuse("FenceNeeded", Sentences.join(FailoverProgress.doubts(s, doubts), remedies(s, lost),
+                : refuse(Reason.FenceNeeded, Sentences.join(FailoverProgress.doubts(s, doubts), remedies(s, lost),
                         FailoverProgress.destination(s)));
     }
 
@@ -157,7 +158,7 @@ final class StalledCondition {
     /** The group's node is lost, and nothing could follow before somebody changes something. */
     private static Optional<Refusal> lost(Situation s) {
         return s.record().held().map(Claim::node).filter(s::lost).flatMap(n -> Failover.refusal(s)
-                .filter(Refusal::lasting).filter(r -> !r.reason().equals(StartBlockers.NO_OWNER) || !endsByItself(s))
+                .filter(Refusal::lasting).filter(r -> r.reason() != Reason.NoEligibleOwner || !endsByItself(s))
                 .flatMap(r -> refuse(r.reason(),
                         "Node " + n + " has failed, and the group cannot start elsewhere. " + r.message())));
     }
@@ -211,14 +212,14 @@ final class StalledCondition {
     private static Optional<Refusal> constraints(Situation s) {
         return s.declared().deleting()
                 ? Optional.empty()
-                : Unsatisfiable.why(s.state()).flatMap(why -> refuse("Contradiction", why));
+                : Unsatisfiable.why(s.state()).flatMap(why -> refuse(Reason.Contradiction, why));
     }
 
     /** The group would never go back, and nobody would know. */
     private static Optional<Refusal> window(Situation s) {
         return s.declared().failback().automatic()
                 ? s.state().surroundings().window().flatMap(Surroundings.CalendarWindow::problem)
-                        .flatMap(why -> refuse("InvalidWindow", why))
+                        .flatMap(why -> refuse(Reason.InvalidWindow, why))
                 : Optional.empty();
     }
 
@@ -227,7 +228,7 @@ final class StalledCondition {
         return s.declared().run() != Declaration.Run.ALWAYS || s.declared().deleting()
                 ? Optional.empty()
                 : DeletedOwners.remedyIfQuorumImpossible(s)
-                        .flatMap(r -> refuse("OwnersGone", "Quorum cannot be restored automatically. " + r));
+                        .flatMap(r -> refuse(Reason.OwnersGone, "Quorum cannot be restored automatically. " + r));
     }
 
     /** Its pods may run on no owner that is there: before somebody changes them, the nodes or a claim, nothing helps. */
@@ -239,8 +240,8 @@ final class StalledCondition {
         var there = onlineHosts(s);
         return !there.isEmpty()
                 && !Lists.any(there, o -> o.takeOver() != Owner.TakeOver.IMPOSSIBLE
-                        || !o.reason().equals(Succession.NOT_SCHEDULABLE))
-                                ? refuse(StartBlockers.NO_OWNER, StartBlockers.nobody(s))
+                        || o.reason() != Reason.NotSchedulable)
+                                ? refuse(Reason.NoEligibleOwner, StartBlockers.nobody(s))
                                 : Optional.empty();
     }
 
@@ -256,7 +257,7 @@ final class StalledCondition {
                 .map(Owner::node).toList();
         return usable.isEmpty() || Lists.any(usable, n -> !s.state().node(n).cordoned())
                 ? Optional.empty()
-                : refuse(s.record().held().isPresent() ? ReleaseReason.Cordoned.name() : StartBlockers.NO_OWNER,
+                : refuse(s.record().held().isPresent() ? Reason.Cordoned : Reason.NoEligibleOwner,
                         "The group is down because these owners are cordoned, and no other can run it: "
                                 + String.join(", ", usable)
                                 + ". Run `kubectl uncordon " + usable.getFirst() + "`, or "
@@ -280,17 +281,17 @@ final class StalledCondition {
         var there = onlineHosts(s);
         var failed = FailureBackoff.lately(s.record());
         // Where it could not be tried anywhere else, room may be all that is missing.
-        var tried = Lists.any(there, o -> o.reason().equals(AVOIDED));
+        var tried = Lists.any(there, o -> o.reason() == Reason.Avoided);
         s.record().held().map(Claim::node).filter(n -> WorkloadFailure.of(s, n)
                 .filter(t -> t.reason().failed())
                 .filter(t -> t.reason() != ReleaseReason.Unschedulable || tried && t.stays(s).isPresent())
                 .isPresent())
                 .ifPresent(failed::add);
         var all = s.quorum().yes() && !there.isEmpty()
-                && !Lists.any(there, o -> !o.reason().equals(AVOIDED) && !failed.contains(o.node()));
+                && !Lists.any(there, o -> o.reason() != Reason.Avoided && !failed.contains(o.node()));
         return all
-                ? refuse("AllOwnersAvoided", "The group has failed on every online owner. " + there.stream()
-                        .map(o -> o.reason().equals(AVOIDED)
+                ? refuse(Reason.AllOwnersAvoided, "The group has failed on every online owner. " + there.stream()
+                        .map(o -> o.reason() == Reason.Avoided
                                 ? o.message()
                                 : "It did not start successfully on " + o.node() + ".")
                         .collect(Collectors.joining(" "))
@@ -303,7 +304,7 @@ final class StalledCondition {
         return Lists.filter(s.owners(), o -> s.mayRun(o.node()) && s.online(o.node()));
     }
 
-    private static Optional<Refusal> refuse(String reason, String message) {
+    private static Optional<Refusal> refuse(Reason reason, String message) {
         return Optional.of(Refusal.of(WHAT, reason, message));
     }
 }

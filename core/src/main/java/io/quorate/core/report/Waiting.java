@@ -2,6 +2,7 @@ package io.quorate.core.report;
 
 import io.quorate.core.owners.Situation;
 import io.quorate.core.proof.Remedies;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.rules.StartBlockers;
 import io.quorate.core.rules.Stopping;
 import io.quorate.core.state.ObservedPod;
@@ -12,8 +13,6 @@ import java.util.List;
 /** What single pods wait for: at the gate beside what there is of them already, and with their end until it is their turn. */
 public final class Waiting {
 
-    private static final String WAITING = "Waiting";
-
     private Waiting() {}
 
     public static List<Refusal> of(Situation s) {
@@ -21,16 +20,16 @@ public final class Waiting {
         for (var pod : s.candidates()) {
             var earlier = s.record().unsettled(pod.resource());
             if (!earlier.isEmpty()) {
-                all.add(Refusal.of("Start of " + pod.resource(), WAITING,
+                all.add(Refusal.of("Start of " + pod.resource(), Reason.Waiting,
                         "The next pod waits for proof that " + Remedies.names(earlier) + " stopped."));
             } else if (!StartBlockers.declared(s, pod.resource())) {
-                all.add(Refusal.of("Start of " + pod.resource(), StartBlockers.UNKNOWN_RESOURCE,
+                all.add(Refusal.of("Start of " + pod.resource(), Reason.UnknownResource,
                         undeclared(pod)));
             }
         }
         for (var instance : s.record().unsettled()) {
             s.pod(instance).filter(p -> Stopping.due(s, instance, p) && !Stopping.inTurn(s, instance, p))
-                    .ifPresent(p -> all.add(Refusal.of("Stop of " + instance.resource(), WAITING,
+                    .ifPresent(p -> all.add(Refusal.of("Stop of " + instance.resource(), Reason.Waiting,
                             p.name() + " keeps running until the resources that depend on it have stopped.")));
         }
         return all;

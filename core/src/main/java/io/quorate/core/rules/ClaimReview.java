@@ -6,12 +6,12 @@ import io.quorate.core.owners.Situation;
 import io.quorate.core.owners.Startup;
 import io.quorate.core.owners.Succession;
 import io.quorate.core.owners.Unfit;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.ReleaseReason;
-import io.quorate.core.state.NextPods;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.step.Refusal;
 import java.util.Optional;
@@ -86,12 +86,11 @@ public final class ClaimReview {
         }
         var unfit = movable(s)
                 // The scheduler would say so, only later.
-                ? Succession.unfit(s.state(), node)
-                        .or(() -> Succession.barrier(node)
-                                .map(b -> new Unfit(ReleaseReason.Unschedulable, b.message())))
-                : Optional.<Unfit>empty();
+                ? Succession.unfit(s.state(), node).map(Unfit::why)
+                        .or(() -> Succession.barrier(node).map(_ -> ReleaseReason.Unschedulable))
+                : Optional.<ReleaseReason>empty();
         if (unfit.isPresent()) {
-            return s.successor().isPresent() ? release(s, unfit.get().why()) : record;
+            return s.successor().isPresent() ? release(s, unfit.get()) : record;
         }
         return WorkloadFailure.of(s, node.name()).filter(t -> t.stays(s).isEmpty()).map(WorkloadFailure::left)
                 .or(() -> planned(s, claim))
@@ -122,11 +121,11 @@ public final class ClaimReview {
     /** What would keep the group from starting elsewhere: what runs is not stopped for that. */
     public static Optional<Refusal> inTheWay(Situation s) {
         return StartBlockers.anywhere(s).or(() -> s.bare() && !movable(s)
-                ? Optional.of(Refusal.of("Start", "NoController", BARE))
+                ? Optional.of(Refusal.of("Start", Reason.NoController, BARE))
                 : Optional.empty())
                 .or(() -> s.successor().isPresent()
                         ? Optional.empty()
-                        : Optional.of(Refusal.of("Start", "NoEligibleOwner", StartBlockers.nobody(s))))
+                        : Optional.of(Refusal.of("Start", Reason.NoEligibleOwner, StartBlockers.nobody(s))))
                 .or(() -> refused(s));
     }
 
@@ -134,9 +133,10 @@ public final class ClaimReview {
     private static Optional<Refusal> refused(Situation s) {
         var around = s.state().surroundings();
         return around.refusing().map(
-                why -> Refusal.of("Start", NextPod.REFUSED, "The API server would reject the replacement pod: " + why))
-                .or(() -> Lists.find(around.nextPods().risks(), r -> r.reason() == NextPods.Reason.ReconcileFailed)
-                        .map(r -> Refusal.of("Start", r.reason().name(), r.message())))
+                why -> Refusal.of("Start", Reason.PodRefused,
+                        "The API server would reject the replacement pod: " + why))
+                .or(() -> Lists.find(around.nextPods().risks(), r -> r.reason() == Reason.ReconcileFailed)
+                        .map(r -> Refusal.of("Start", r.reason(), r.message())))
                 .filter(_ -> !urgent(s) && s.record().held().map(Claim::node).filter(s::online).isPresent());
     }
 
@@ -151,7 +151,7 @@ public final class ClaimReview {
     public static Optional<Refusal> unmoved(Situation s) {
         return refusal(s).or(() -> ApplicationFailures.unlimited(s)
                 ? Optional.of(move(ReleaseReason.ApplicationFailures,
-                        inTheWay(s).orElseGet(() -> Refusal.of("Move", "NoLimit",
+                        inTheWay(s).orElseGet(() -> Refusal.of("Move", Reason.NoLimit,
                                 "spec.failover.applicationFailures sets no limit on failures."))))
                 : Optional.empty());
     }
@@ -176,6 +176,6 @@ public final class ClaimReview {
     static Optional<Refusal> underWay(Situation s) {
         return Lists.find(s.record().unsettled(), i -> !s.record().rightful(i)
                 || s.pod(i).filter(p -> !p.deleted()).isEmpty())
-                .map(i -> Refusal.of("Move", "UnderWay", "The group waits until " + i.pod() + " has stopped."));
+                .map(i -> Refusal.of("Move", Reason.UnderWay, "The group waits until " + i.pod() + " has stopped."));
     }
 }

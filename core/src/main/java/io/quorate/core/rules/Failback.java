@@ -1,6 +1,5 @@
 package io.quorate.core.rules;
 
-import io.quorate.core.owners.Capacity;
 import io.quorate.core.owners.Constraints;
 import io.quorate.core.owners.FailureBackoff;
 import io.quorate.core.owners.FlappingBackoff;
@@ -8,6 +7,7 @@ import io.quorate.core.owners.Owner;
 import io.quorate.core.owners.Relocations;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.owners.Succession;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.NodeRecord;
@@ -48,7 +48,7 @@ public final class Failback {
     /** Whether the group would go back if there were room. */
     public static boolean wantsRoom(Situation s) {
         return s.declared().failback().automatic() && s.record().held().map(Claim::node).filter(active -> earlier(s,
-                active).stream().anyMatch(o -> o.reason().equals(Capacity.NO_ROOM))).isPresent();
+                active).stream().anyMatch(o -> o.reason() == Reason.NoRoom)).isPresent();
     }
 
     /** Where the least loaded owner is taken, the others' order means nothing: only the home is better than any. */
@@ -83,18 +83,18 @@ public final class Failback {
     private static Optional<Refusal> stays(Situation s, String active, String earlier) {
         var what = "Failback to " + earlier;
         if (!s.declared().failback().automatic()) {
-            return Optional.of(Refusal.of(what, "FailbackNever", "spec.failback.policy is Never."));
+            return Optional.of(Refusal.of(what, Reason.FailbackNever, "spec.failback.policy is Never."));
         }
         if (Relocations.ruling(s.state()).isPresent()) {
             return Optional
-                    .of(Refusal.of(what, "Relocation", "A Relocation currently determines where the group runs."));
+                    .of(Refusal.of(what, Reason.Relocation, "A Relocation currently determines where the group runs."));
         }
         if (target(s, active).isEmpty()) {
-            return Optional.of(Refusal.of(what, "LessPreferred",
+            return Optional.of(Refusal.of(what, Reason.LessPreferred,
                     "Node " + active + " satisfies more of the preferred constraints."));
         }
         return due(s, active).isEmpty()
-                ? Optional.of(Refusal.of(what, "LessPreferred",
+                ? Optional.of(Refusal.of(what, Reason.LessPreferred,
                         "The group would start on a different owner, which"
                                 + " satisfies more of the preferred constraints."))
                 : ClaimReview.unplanned(s, ReleaseReason.Failback).map(r -> r.to(what));
@@ -106,7 +106,7 @@ public final class Failback {
         var what = "Failback to " + target;
         var up = s.state().node(target).record().filter(r -> r.recovery() == NodeRecord.Recovery.UP);
         if (up.isEmpty()) {
-            return Optional.of(Refusal.of(what, "NotUp", "Node " + target + " is not recorded as up yet."));
+            return Optional.of(Refusal.of(what, Reason.NotUp, "Node " + target + " is not recorded as up yet."));
         }
         var struck = Succession.struck(s.state(), target, what);
         if (struck.isPresent()) {
@@ -128,14 +128,14 @@ public final class Failback {
                 .filter(d -> d.left().filter(ReleaseReason.Failback::equals).isPresent() && d.from().equals(d.to()))
                 .map(d -> d.time().plus(AFTER_A_MISS)).filter(t -> t.isAfter(s.state().now()));
         if (again.isPresent()) {
-            return again.map(t -> Refusal.until(what, "PlaceTaken",
+            return again.map(t -> Refusal.until(what, Reason.PlaceTaken,
                     "During the last failback, " + target + " was no longer available. The next attempt is at " + t
                             + " or later.",
                     t));
         }
         var soaked = up.get().since().plus(policy.soak());
         if (soaked.isAfter(s.state().now())) {
-            return Optional.of(Refusal.until(what, "Soaking",
+            return Optional.of(Refusal.until(what, Reason.Soaking,
                     "Node " + target + " must stay up until " + soaked + " first.", soaked));
         }
         if (!policy.windowed()) {
@@ -143,14 +143,14 @@ public final class Failback {
         }
         var window = s.state().surroundings().window();
         if (window.isEmpty()) {
-            return Optional.of(Refusal.of(what, "WindowUnknown", "The failback window could not be evaluated."));
+            return Optional.of(Refusal.of(what, Reason.WindowUnknown, "The failback window could not be evaluated."));
         }
         if (window.get().problem().isPresent()) {
-            return window.get().problem().map(why -> Refusal.of(what, "WindowUnknown", why));
+            return window.get().problem().map(why -> Refusal.of(what, Reason.WindowUnknown, why));
         }
         return window.get().open()
                 ? Optional.empty()
-                : Optional.of(new Refusal(what, "WindowClosed",
+                : Optional.of(new Refusal(what, Reason.WindowClosed,
                         "The group waits for the failback window" + window.get().changesAt()
                                 .map(t -> ", which opens at " + t + ".").orElse(", which never opens."),
                         window.get().changesAt().isPresent() ? Lasts.FOR_A_WHILE : Lasts.UNTIL_CHANGED,

@@ -3,6 +3,7 @@ package io.quorate.core.rules;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.proof.Remedies;
 import io.quorate.core.proof.Sealing;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.spec.Declaration;
@@ -40,7 +41,7 @@ public final class Failover {
         if (ClaimReview.idle(s)) {
             return s.successor().isPresent() || !owner
                     ? Optional.empty()
-                    : refuse(node, StartBlockers.NO_OWNER, StartBlockers.nobody(s));
+                    : refuse(node, Reason.NoEligibleOwner, StartBlockers.nobody(s));
         }
         // What runs on a node that answers serves on as long as the group could not start elsewhere at once. Of a lost one
         // the stop is proven meanwhile, unless nothing could follow before somebody changes something.
@@ -65,10 +66,10 @@ public final class Failover {
             return Revocation.obstacle(s, node).map(r -> r.to("Failover from " + node.name()));
         }
         if (Sealing.awaitsVoters(s, node)) {
-            return Optional.of(Refusal.passing("Failover from " + node.name(), "Settling",
+            return Optional.of(Refusal.passing("Failover from " + node.name(), Reason.Settling,
                     "The operator has a new leader, which waits for the agents of the other nodes to connect. No action is needed."));
         }
-        return refuse(node, "EvidenceMissing",
+        return refuse(node, Reason.EvidenceMissing,
                 s.lost(node.name()) ? remedy(s) : "Node " + node.name() + " is not Ready" + unfenced(node));
     }
 
@@ -89,7 +90,7 @@ public final class Failover {
                 .map(i -> Remedies.remedy(s, i)).orElseThrow();
     }
 
-    private static Optional<Refusal> refuse(ObservedNode node, String reason, String message) {
+    private static Optional<Refusal> refuse(ObservedNode node, Reason reason, String message) {
         return Optional.of(Refusal.of("Failover from " + node.name(), reason, message));
     }
 }

@@ -13,6 +13,7 @@ import io.quorate.core.step.Change;
 import io.quorate.core.step.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,7 +62,7 @@ public final class GroupDeletion {
                 steps.add(new Step.DeletePod(pod,
                         "GroupDeleted: the pod has not started, and its group is being deleted"));
             } else if (pod.held() && !unsettled) {
-                steps.add(new Step.LetPodGo(pod, "GroupDeleted: the group no longer manages the pod"));
+                steps.add(new Step.LetPodGo(pod, Optional.empty()));
             }
         }
         if (!steps.isEmpty() || !inDoubt(s).isEmpty()) {

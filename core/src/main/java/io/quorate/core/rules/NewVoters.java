@@ -1,6 +1,7 @@
 package io.quorate.core.rules;
 
 import io.quorate.core.owners.Situation;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Decision;
 import io.quorate.core.state.ObservedPod;
@@ -18,7 +19,7 @@ public final class NewVoters {
     public static List<Step> steps(Situation s) {
         return s.record().held().map(Claim::node).filter(n -> isDue(s, n))
                 .map(n -> Starting.claim(s, s.state().node(n),
-                        new Starting.Why(Decision.Action.Adopt, Decision.VOTERS_CHANGED), List.of()))
+                        new Starting.Why(Decision.Action.Adopt, Reason.VotersChanged.name()), List.of()))
                 .orElse(List.of()).stream()
                 .map(step -> step instanceof Step.WriteRecord(var next, var change, var message)
                         ? new Step.WriteRecord(VotingRecordUpdates.withNewVoters(s, next), change, message)

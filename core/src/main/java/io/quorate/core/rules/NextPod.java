@@ -1,6 +1,7 @@
 package io.quorate.core.rules;
 
 import io.quorate.core.owners.Situation;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.Sentences;
@@ -23,7 +24,6 @@ import java.util.stream.Collectors;
  */
 public final class NextPod {
 
-    public static final String REFUSED = "PodRefused";
     /**
      * A rejection is reported only after this long, which lets a restarting webhook return and the controller retry.
      */
@@ -64,7 +64,7 @@ public final class NextPod {
                 .map(p -> " " + p.name() + " has stopped, but its Pod object is kept by the finalizer "
                         + String.join(", ", p.awaited()) + ". Make sure that the finalizer is removed.")
                 .sorted().collect(Collectors.joining());
-        return Refusal.passing(action, "Waiting", waiting(workload) + kept);
+        return Refusal.passing(action, Reason.Waiting, waiting(workload) + kept);
     }
 
     private static List<ObservedPod> keptPods(Situation s, Resource resource) {
@@ -76,9 +76,11 @@ public final class NextPod {
     static Refusal refused(Situation s, String action, Workload.Refused next) {
         var until = next.since().plus(REJECTION_GRACE);
         return until.isAfter(s.state().now())
-                ? Refusal.until(action, "Waiting", waiting(next.workload()), until)
-                : Refusal.of(action, REFUSED, "The API server rejects the next pod of " + describe(next.workload())
-                        + Sentences.detail(next.why()) + ". Fix the cause; the pod is then created automatically.");
+                ? Refusal.until(action, Reason.Waiting, waiting(next.workload()), until)
+                : Refusal.of(action, Reason.PodRefused,
+                        "The API server rejects the next pod of " + describe(next.workload())
+                                + Sentences.detail(next.why())
+                                + ". Fix the cause; the pod is then created automatically.");
     }
 
     private static String waiting(Workload.Valid workload) {
@@ -102,13 +104,13 @@ public final class NextPod {
 
     private static Optional<Refusal> stuck(Situation s, Resource resource) {
         return switch (s.state().workload(resource.name())) {
-            case Workload.Refused _ -> StartBlockers.blocked(s, resource).filter(b -> b.reason().equals(REFUSED));
+            case Workload.Refused _ -> StartBlockers.blocked(s, resource).filter(b -> b.reason() == Reason.PodRefused);
             case Workload.Failed failed -> StartBlockers.blocked(s, resource)
-                    .filter(b -> !failed.again() && b.reason().equals("NothingToRun"));
+                    .filter(b -> !failed.again() && b.reason() == Reason.NothingToRun);
             case Workload.Valid next -> Lists.find(keptPods(s, resource),
                     p -> !p.deletedAt().orElseThrow().plus(FINALIZER_GRACE).isAfter(s.state().now()))
                     .filter(_ -> StartBlockers.candidates(s, resource).isEmpty())
-                    .map(_ -> Refusal.of("Start", "PodKept", awaited(s, "Start", resource, next).message()))
+                    .map(_ -> Refusal.of("Start", Reason.PodKept, awaited(s, "Start", resource, next).message()))
                     .or(() -> neverCreated(s, resource, next));
             case Workload.None _,Workload.Idle _,Workload.Done _,Workload.Invalid _ -> Optional.empty();
         };
@@ -123,7 +125,7 @@ public final class NextPod {
                 .map(Evidence::time).max(Comparator.naturalOrder()).orElse(s.record().since());
         return since.plus(CREATION_GRACE).isAfter(s.state().now())
                 ? Optional.empty()
-                : Optional.of(Refusal.of("Start", "NoNextPod",
+                : Optional.of(Refusal.of("Start", Reason.NoNextPod,
                         describe(workload) + " has not created a pod with the group's label since "
                                 + since.truncatedTo(ChronoUnit.SECONDS) + ". Check it with `kubectl -n "
                                 + s.declared().namespace() + " describe "

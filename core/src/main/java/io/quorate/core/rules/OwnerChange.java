@@ -2,6 +2,7 @@ package io.quorate.core.rules;
 
 import io.quorate.core.owners.Quorum;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.step.Change;
 import io.quorate.core.step.Refusal;
 import io.quorate.core.step.Step;
@@ -15,7 +16,6 @@ import java.util.Optional;
 public final class OwnerChange {
 
     private static final String WHAT = "Change of owners";
-    private static final String PENDING = "OwnersPending";
     private static final String NOT_YET = "The change to spec.nodes is not applied yet because ";
 
     private OwnerChange() {}
@@ -48,19 +48,14 @@ public final class OwnerChange {
         var next = Quorum.of(s.state(), s.declared().nodes());
         return switch (next.verdict()) {
             case YES -> Optional.empty();
-            case OPEN -> Optional.of(Refusal.passing(WHAT, PENDING,
+            case OPEN -> Optional.of(Refusal.passing(WHAT, Reason.OwnersPending,
                     NOT_YET + "it is not clear yet whether the new list has quorum. " + next.words("The new list")));
             case NO -> refuse("the group would lose quorum. " + next.words("The new list")
                     + " Bring these nodes online, or correct spec.nodes.");
         };
     }
 
-    /** Whether it is for the owners' sake that something is not done. */
-    public static boolean keeps(Refusal refusal) {
-        return refusal.reason().equals(PENDING);
-    }
-
     private static Optional<Refusal> refuse(String why) {
-        return Optional.of(Refusal.of(WHAT, PENDING, NOT_YET + why));
+        return Optional.of(Refusal.of(WHAT, Reason.OwnersPending, NOT_YET + why));
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.core.rules;
 
 import io.quorate.core.owners.Quorum;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.NodeRecord;
@@ -45,7 +46,7 @@ public final class Revocation {
     /** Returns why the votes are not revoked yet. */
     public static Optional<Refusal> obstacle(Situation s, ObservedNode node) {
         return StartBlockers.after(s, node.name()).or(() -> awaitsHeartbeats(s, node)
-                ? Optional.of(Refusal.passing("Failover from " + node.name(), "Settling",
+                ? Optional.of(Refusal.passing("Failover from " + node.name(), Reason.Settling,
                         "The instance keeps running until heartbeats of"
                                 + " the other owners show that only " + node.name()
                                 + " has failed. No action is needed."))

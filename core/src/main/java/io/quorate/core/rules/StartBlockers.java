@@ -8,6 +8,7 @@ import io.quorate.core.owners.Succession;
 import io.quorate.core.owners.Unsatisfiable;
 import io.quorate.core.proof.Remedies;
 import io.quorate.core.proof.Sequence;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
@@ -29,11 +30,7 @@ public final class StartBlockers {
 
     private static final String WHAT = "Start";
 
-    public static final String UNKNOWN_RESOURCE = "UnknownResource";
-
     public static final String PAUSED = "spec.run is Paused, so nothing is started, stopped or moved.";
-
-    public static final String NO_OWNER = "NoEligibleOwner";
 
     private StartBlockers() {}
 
@@ -59,7 +56,7 @@ public final class StartBlockers {
     /** The same of the situation as it would be then. */
     public static Optional<Refusal> afterwards(Situation s) {
         var all = Stream.of(gravest(s), workload(s), undeclared(s), settling(s), place(s),
-                s.bare() ? refuse("NoController", ClaimReview.BARE) : Optional.<Refusal>empty(), nothing(s))
+                s.bare() ? refuse(Reason.NoController, ClaimReview.BARE) : Optional.<Refusal>empty(), nothing(s))
                 .flatMap(Optional::stream).toList();
         return Lists.find(all, Refusal::lasting).or(() -> all.stream().findFirst());
     }
@@ -81,18 +78,18 @@ public final class StartBlockers {
 
     private static Optional<Refusal> unreadable(Situation s) {
         return s.state().recorded() instanceof Recorded.Unreadable(String why)
-                ? refuse("RecordUnreadable", why)
+                ? refuse(Reason.RecordUnreadable, why)
                 : Optional.empty();
     }
 
     private static Optional<Refusal> byHand(Situation s) {
         if (s.declared().deleting()) {
-            return refuse("Deleting", "The group is being deleted.");
+            return refuse(Reason.Deleting, "The group is being deleted.");
         }
         return switch (s.declared().run()) {
             case ALWAYS -> Optional.empty();
-            case PAUSED -> refuse("Paused", PAUSED);
-            case STOPPED -> refuse("Stopped", stopped(s));
+            case PAUSED -> refuse(Reason.Paused, PAUSED);
+            case STOPPED -> refuse(Reason.Stopped, stopped(s));
         };
     }
 
@@ -112,17 +109,17 @@ public final class StartBlockers {
 
     private static Optional<Refusal> knowledge(Situation s) {
         if (!s.unknowns().isEmpty()) {
-            return passing("Waiting",
+            return passing(Reason.Waiting,
                     "The group waits until its record lists " + Remedies.pods(s.unknowns())
                             + ", which may be running.");
         }
         if (s.contradictory()) {
-            return refuse("Contradiction",
+            return refuse(Reason.Contradiction,
                     "Several instances may be running, and Quorate cannot tell which one is right.");
         }
         return s.quorum().yes()
                 ? Optional.empty()
-                : passing("Waiting", "Nothing starts without quorum. " + s.quorum().words());
+                : passing(Reason.Waiting, "Nothing starts without quorum. " + s.quorum().words());
     }
 
     /** Something earlier may still be running. */
@@ -134,13 +131,13 @@ public final class StartBlockers {
         if (!found.isEmpty() || !s.ungated().isEmpty()) {
             var names = Stream.concat(found.stream().map(i -> i.pod() + " on " + i.node()),
                     s.ungated().stream().map(p -> p.name() + p.node().map(n -> " on " + n).orElse("")));
-            return refuse("NotGated", "Nothing is started alongside " + names.distinct().sorted()
+            return refuse(Reason.NotGated, "Nothing is started alongside " + names.distinct().sorted()
                     .collect(Collectors.joining(", ")) + ", which never passed the scheduling gate.");
         }
         var earlier = s.record().unsettled(i -> !s.record().rightful(i));
         return earlier.isEmpty()
                 ? Optional.empty()
-                : passing("EvidenceMissing", unproven(Remedies.names(earlier)));
+                : passing(Reason.EvidenceMissing, unproven(Remedies.names(earlier)));
     }
 
     /** A resource that was renamed is the same workload: its old instance and the new one must not run at once. */
@@ -150,8 +147,8 @@ public final class StartBlockers {
             return Optional.empty();
         }
         return others.stream().allMatch(i -> s.pod(i).map(ObservedPod::deleted).orElse(true))
-                ? passing("EvidenceMissing", unproven(Remedies.names(others)))
-                : refuse(UNKNOWN_RESOURCE, others.stream()
+                ? passing(Reason.EvidenceMissing, unproven(Remedies.names(others)))
+                : refuse(Reason.UnknownResource, others.stream()
                         .map(i -> i.pod() + " on " + i.node() + " belongs to resource " + i.resource())
                         .collect(Collectors.joining(", "))
                         + ", which is not listed in spec.resources. Add the resource there, or delete the pod.");
@@ -168,7 +165,7 @@ public final class StartBlockers {
                 problems.addAll(one);
             }
         }
-        return problems.isEmpty() ? Optional.empty() : refuse("InvalidWorkload", Sentences.join(problems));
+        return problems.isEmpty() ? Optional.empty() : refuse(Reason.InvalidWorkload, Sentences.join(problems));
     }
 
     private static Optional<Refusal> settling(Situation s) {
@@ -176,7 +173,7 @@ public final class StartBlockers {
     }
 
     private static Optional<Refusal> constraints(Situation s) {
-        return Unsatisfiable.why(s.state()).flatMap(why -> refuse("Contradiction", why))
+        return Unsatisfiable.why(s.state()).flatMap(why -> refuse(Reason.Contradiction, why))
                 .or(() -> Constraints.startAfter(s.state()));
     }
 
@@ -185,8 +182,8 @@ public final class StartBlockers {
             return Optional.empty();
         }
         return Optional.of(Lists.any(s.owners(), o -> o.takeOver() == Owner.TakeOver.DELAYED)
-                ? Refusal.passing(WHAT, NO_OWNER, nobody(s))
-                : Refusal.of(WHAT, NO_OWNER, nobody(s)));
+                ? Refusal.passing(WHAT, Reason.NoEligibleOwner, nobody(s))
+                : Refusal.of(WHAT, Reason.NoEligibleOwner, nobody(s)));
     }
 
     public static String nobody(Situation s) { return Sentences.join("No owner can take over.", barred(s.owners())); }
@@ -196,11 +193,11 @@ public final class StartBlockers {
         return Sentences.join(owners.stream().filter(Owner::barred).map(Owner::message).toList());
     }
 
-    private static Optional<Refusal> passing(String reason, String message) {
+    private static Optional<Refusal> passing(Reason reason, String message) {
         return Optional.of(Refusal.passing(WHAT, reason, message));
     }
 
-    private static Optional<Refusal> refuse(String reason, String message) {
+    private static Optional<Refusal> refuse(Reason reason, String message) {
         return Optional.of(Refusal.of(WHAT, reason, message));
     }
 
@@ -220,10 +217,10 @@ public final class StartBlockers {
             return Optional.of(switch (s.state().workload(resource.name())) {
                 case Workload.Valid next -> NextPod.awaited(s, what(resource), resource, next);
                 case Workload.Refused next -> NextPod.refused(s, what(resource), next);
-                case Workload.Idle(String why) -> Refusal.of(what(resource), "NothingToRun", why);
-                case Workload.Done(String why, boolean _) -> Refusal.of(what(resource), "NothingToRun", why);
-                case Workload.Failed(String why, boolean _) -> Refusal.of(what(resource), "NothingToRun", why);
-                case Workload.None _,Workload.Invalid _ -> Refusal.of(what(resource), "NoWorkload",
+                case Workload.Idle(String why) -> Refusal.of(what(resource), Reason.NothingToRun, why);
+                case Workload.Done(String why, boolean _) -> Refusal.of(what(resource), Reason.NothingToRun, why);
+                case Workload.Failed(String why, boolean _) -> Refusal.of(what(resource), Reason.NothingToRun, why);
+                case Workload.None _,Workload.Invalid _ -> Refusal.of(what(resource), Reason.NoWorkload,
                         "No pod of the group is waiting at the scheduling gate. Label the pod template"
                                 + " of one workload with `quorate.io/group: "
                                 + s.declared().name()
@@ -235,12 +232,12 @@ public final class StartBlockers {
         }
         var twin = twin(s, resource);
         if (twin.isPresent()) {
-            return Optional.of(Refusal.of(what(resource), "EvidenceMissing", Remedies.names(List.of(twin.get()))
+            return Optional.of(Refusal.of(what(resource), Reason.EvidenceMissing, Remedies.names(List.of(twin.get()))
                     + " was created by the same workload for resource " + twin.get().resource()
                     + " and is not proven stopped yet."));
         }
         if (pods.size() > 1) {
-            return Optional.of(Refusal.of(what(resource), "SeveralPods",
+            return Optional.of(Refusal.of(what(resource), Reason.SeveralPods,
                     pods.stream().map(ObservedPod::name).sorted().collect(Collectors.joining(", "))
                             + " are waiting at the scheduling gate, but only one pod may"
                             + " start. Scale the workload down to one replica."));
@@ -255,7 +252,7 @@ public final class StartBlockers {
         var waits = Sequence.waitsFor(s, resource);
         return waits.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Refusal.passing(what(resource), "WaitsForResource",
+                : Optional.of(Refusal.passing(what(resource), Reason.WaitsForResource,
                         "Resource " + resource.name() + " waits for these resources to be ready: "
                                 + String.join(", ", waits) + "."));
     }
@@ -290,7 +287,7 @@ public final class StartBlockers {
     private static Optional<Refusal> otherGates(String what, ObservedPod pod) {
         return pod.otherGates().isEmpty()
                 ? Optional.empty()
-                : Optional.of(Refusal.of(what, "OtherGates", pod.name() + " has other scheduling gates: "
+                : Optional.of(Refusal.of(what, Reason.OtherGates, pod.name() + " has other scheduling gates: "
                         + String.join(", ", pod.otherGates()) + ". Quorate releases the pod once they are removed."));
     }
 
@@ -301,7 +298,7 @@ public final class StartBlockers {
 
     private static Optional<Refusal> unfit(Situation s, String name) {
         if (!s.mayRun(name)) {
-            return Optional.of(Refusal.on(name, "OwnerRemoved", "Node " + name + " is no longer in spec.nodes."));
+            return Optional.of(Refusal.on(name, Reason.OwnerRemoved, "Node " + name + " is no longer in spec.nodes."));
         }
         var node = s.state().node(name);
         var standing = s.state().standing(name);
@@ -311,7 +308,7 @@ public final class StartBlockers {
         // What the claim let through may run on, on the machine that had the name then.
         return s.record().held().filter(c -> !node.machine().sameMachine(c.machine())).isPresent()
                 ? Optional.of(
-                        Refusal.on(name, "MachineReplaced",
+                        Refusal.on(name, Reason.MachineReplaced,
                                 "A different machine has taken the name " + name + " since the node was claimed."))
                 : Succession.unfit(s.state(), node).map(u -> u.refusal(name));
     }

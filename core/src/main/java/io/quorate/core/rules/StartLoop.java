@@ -1,6 +1,7 @@
 package io.quorate.core.rules;
 
 import io.quorate.core.owners.Situation;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
@@ -18,8 +19,6 @@ import java.util.Optional;
  * Jobs are exempt, because their controller has its own backoff and their pods need not become ready.
  */
 public final class StartLoop {
-
-    private static final String REASON = "StartLoop";
 
     /** The number of failed starts from which the next one is delayed. */
     private static final int DELAY_FROM = 3;
@@ -81,7 +80,7 @@ public final class StartLoop {
         // The absolute value bounds the wait if the clock of the previous operator was ahead.
         return Duration.between(stopped, s.state().now()).abs().compareTo(delay) < 0
                 ? Optional
-                        .of(Refusal.until(action, REASON,
+                        .of(Refusal.until(action, Reason.StartLoop,
                                 cause(s, failed) + " The next pod starts at " + until.truncatedTo(ChronoUnit.SECONDS)
                                         + ".",
                                 until))
@@ -106,7 +105,8 @@ public final class StartLoop {
             var failed = failedStarts(s, resource.name());
             if (weight(s, failed) > LIMIT && s.state().workload(resource.name()) instanceof Workload.Valid) {
                 return Optional.of(
-                        Refusal.of("Start", REASON, cause(s, failed) + " Quorate keeps trying, with a growing delay."));
+                        Refusal.of("Start", Reason.StartLoop,
+                                cause(s, failed) + " Quorate keeps trying, with a growing delay."));
             }
         }
         return Optional.empty();

@@ -4,6 +4,7 @@ import io.quorate.core.owners.Capacity;
 import io.quorate.core.owners.Constraints;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.proof.Sequence;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Allocation;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.ClaimMessages;
@@ -94,12 +95,12 @@ public final class Starting {
     private static Why why(Situation s, String node) {
         var before = s.record().claim();
         if (before.isEmpty()) {
-            return new Why(Decision.Action.Start, "FirstEligibleOwner");
+            return new Why(Decision.Action.Start, Reason.FirstEligibleOwner.name());
         }
         var reason = before.get().reason();
         return before.get().left().flatMap(left -> switch (left) {
-            case QuorumLost -> Optional.of(new Why(Decision.Action.Resume, "QuorumRestored"));
-            case Stopped -> Optional.of(new Why(Decision.Action.Start, "RunAlways"));
+            case QuorumLost -> Optional.of(new Why(Decision.Action.Resume, Reason.QuorumRestored.name()));
+            case Stopped -> Optional.of(new Why(Decision.Action.Start, Reason.RunAlways.name()));
             case Failback -> Optional.of(new Why(
                     s.list().indexOf(node) < s.list().indexOf(before.get().node())
                             ? Decision.Action.Failback

@@ -29,7 +29,7 @@ public final class Stopping {
                             "StaleRevision: its controller now creates pods of a different revision"));
                 } else if (StopProof.shows(pod) && !pod.forced() && pod.node().filter(s::lost).isPresent()) {
                     // Its kubelet cannot take the object away any more, and its name stays taken until then.
-                    steps.add(new Step.ForceDeletePod(pod, Evidence.Kind.StopProof.name()));
+                    steps.add(new Step.ForceDeletePod(pod, Evidence.Kind.StopProof));
                 }
             });
         }
@@ -108,14 +108,14 @@ public final class Stopping {
         // A kubelet cannot stop a frozen pod on cgroup v1, and the agent kills it only once the group has started its next pod.
         var frozen = instance.evidence().filter(e -> e.kind() == Evidence.Kind.SelfFenced).isPresent();
         var finished = pod.forced() || !frozen && online && pod.node().filter(n -> abandoned(s, instance, n)).isEmpty();
-        var proof = instance.evidence().map(e -> e.kind().name()).orElse("");
+        var proof = instance.evidence().orElseThrow().kind();
         if (!online && pod.deleted() && !pod.terminal() && !pod.awaited().isEmpty()) {
-            return Optional.of(new Step.FailPod(pod, proof));
+            return Optional.of(new Step.FailPod(pod, proof.name()));
         }
         if (!finished && pod.deleted()) {
             return Optional.of(new Step.ForceDeletePod(pod, proof));
         }
-        return pod.held() ? Optional.of(new Step.LetPodGo(pod, proof)) : Optional.empty();
+        return pod.held() ? Optional.of(new Step.LetPodGo(pod, Optional.of(proof))) : Optional.empty();
     }
 
     private static boolean abandoned(Situation s, Instance instance, String node) {

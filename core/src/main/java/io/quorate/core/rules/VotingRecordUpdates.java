@@ -1,6 +1,7 @@
 package io.quorate.core.rules;
 
 import io.quorate.core.owners.Situation;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.VotingRecord;
@@ -112,7 +113,7 @@ final class VotingRecordUpdates {
         var waits = s.state().agents().voters().freshConfig().isPresent() && !record.withoutVotes()
                 && needsAdmission(s, instance) && !record.guards(instance);
         return waits && deadline.isAfter(s.state().now())
-                ? Optional.of(Refusal.until("Start of " + instance.resource(), "Waiting",
+                ? Optional.of(Refusal.until("Start of " + instance.resource(), Reason.Waiting,
                         instance.pod() + " waits until the agent on " + instance.node()
                                 + " has confirmed the group's voters.",
                         deadline))

@@ -63,7 +63,7 @@ public record WorkloadFailure(ReleaseReason reason, String resource, GroupRecord
                 .flatMap(n -> Succession.unfit(s.state(), n)).filter(u -> u.why() != ReleaseReason.Fenced)
                 .flatMap(u -> Lists.find(s.declared().workloads(),
                         r -> !waits(s, r.name()) && StartBlockers.obstacle(s, r)
-                                .filter(o -> o.reason().equals(u.why().name())).isPresent())
+                                .filter(o -> o.reason() == u.refusal(node).reason()).isPresent())
                         .map(r -> new WorkloadFailure(u.why(), r.name(),
                                 s.record().release(u.why(), s.state().now()))))
                 // The spec may be being changed, and what runs might not be let through again.

@@ -1,5 +1,6 @@
 package io.quorate.core.spec;
 
+import io.quorate.core.reason.Reason;
 import java.util.List;
 
 /**
@@ -18,22 +19,24 @@ public record QuorumPolicy(Rule rule, int minimumOnline, boolean witness, OnLoss
     /** The rules. */
     public enum Rule {
         /** More than half of the votes. */
-        MAJORITY("Majority"),
+        MAJORITY(Reason.Majority),
         /** One owner is enough. */
-        AT_LEAST_ONE("AtLeastOne"),
+        AT_LEAST_ONE(Reason.AtLeastOne),
         /** As many as the group says. */
-        MINIMUM_ONLINE("MinimumOnline"),
+        MINIMUM_ONLINE(Reason.MinimumOnline),
         /** An expression over the online owners says whether they suffice. */
-        SUFFICIENT_RESOURCES("SufficientResources");
+        SUFFICIENT_RESOURCES(Reason.SufficientResources);
 
-        private final String title;
+        private final Reason reason;
 
-        Rule(String title) {
-            this.title = title;
+        Rule(Reason reason) {
+            this.reason = reason;
         }
 
-        /** The name in the API. */
-        public String title() { return title; }
+        /** The reason of {@code Quorate=True}, which is also the rule's name in the API. */
+        public Reason reason() {
+            return reason;
+        }
     }
 
     /** What happens to a running group when its quorum is lost. */

@@ -1,5 +1,6 @@
 package io.quorate.core.state;
 
+import io.quorate.core.reason.Reason;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,16 +17,7 @@ public record NextPods(Map<String, Map<String, Long>> requests, List<Risk> risks
 
     public static final NextPods UNKNOWN = new NextPods(Map.of(), List.of(), Set.of());
 
-    /** The kinds of risk. Their names are the reasons of the condition {@code ReadyToFailOver}. */
-    public enum Reason {
-        /** Something matters that Quorate does not evaluate. */
-        NotVerified,
-        /** Admission rejected a dry run. It may treat the workload's controller differently. */
-        PodRefused,
-        /** An input cannot be read. This also prevents planned moves. */
-        ReconcileFailed
-    }
-
+    /** @param reason {@code NotVerified}, {@code PodRefused} for a dry run, or {@code ReconcileFailed}, which also prevents planned moves */
     public record Risk(Reason reason, String message) {}
 
     public NextPods {

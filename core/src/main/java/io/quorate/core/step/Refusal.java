@@ -1,5 +1,6 @@
 package io.quorate.core.step;
 
+import io.quorate.core.reason.Reason;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -7,12 +8,11 @@ import java.util.Optional;
  * A step that is not taken, and why.
  *
  * @param what the step, such as {@code Start} or {@code Failback to n1}
- * @param reason one CamelCase word
- * @param message the same for people, with the remedy where there is one
+ * @param message the reason as a sentence, with the remedy where there is one
  * @param lasts how long it stays
  * @param until when time alone will change it
  */
-public record Refusal(String what, String reason, String message, Lasts lasts, Optional<Instant> until) {
+public record Refusal(String what, Reason reason, String message, Lasts lasts, Optional<Instant> until) {
 
     /** How long what is in the way stays there. */
     public enum Lasts {
@@ -22,21 +22,21 @@ public record Refusal(String what, String reason, String message, Lasts lasts, O
         UNTIL_CHANGED
     }
 
-    public static Refusal of(String what, String reason, String message) {
+    public static Refusal of(String what, Reason reason, String message) {
         return new Refusal(what, reason, message, Lasts.UNTIL_CHANGED, Optional.empty());
     }
 
     /** Of something that passes by itself, nobody knows when. */
-    public static Refusal passing(String what, String reason, String message) {
+    public static Refusal passing(String what, Reason reason, String message) {
         return new Refusal(what, reason, message, Lasts.FOR_A_WHILE, Optional.empty());
     }
 
-    public static Refusal until(String what, String reason, String message, Instant until) {
+    public static Refusal until(String what, Reason reason, String message, Instant until) {
         return new Refusal(what, reason, message, Lasts.FOR_A_WHILE, Optional.of(until));
     }
 
     /** Why the group cannot start on a node. */
-    public static Refusal on(String node, String reason, String message) {
+    public static Refusal on(String node, Reason reason, String message) {
         return of("Start on " + node, reason, message);
     }
 

@@ -1,11 +1,14 @@
 package io.quorate.core.step;
 
+import io.quorate.core.reason.Reason;
+import io.quorate.core.record.Evidence;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Machine;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.record.Workload;
 import io.quorate.core.state.ObservedPod;
 import io.quorate.core.voting.VotingConfig;
+import java.util.Optional;
 import java.util.Set;
 
 /** One thing to do next. A step is carried out exactly as it stands, or not at all; then everything is looked at anew. */
@@ -40,7 +43,10 @@ public sealed interface Step {
     record DeletePod(ObservedPod pod, String reason) implements Step {}
 
     /** Delete a proven stopped pod with grace 0: no kubelet will finish its deletion. */
-    record ForceDeletePod(ObservedPod pod, String reason) implements Step {}
+    record ForceDeletePod(ObservedPod pod, Evidence.Kind evidence) implements Step {
+        @Override
+        public String reason() { return evidence.name(); }
+    }
 
     /** Say that a proven stopped pod has failed: others keep its object until they hear so, and no kubelet will say it. */
     record FailPod(ObservedPod pod, String reason) implements Step {}
@@ -49,10 +55,18 @@ public sealed interface Step {
     record WakeWorkload(Workload.Valid workload, String reason) implements Step {}
 
     /** Take the finalizer off a pod that the record knows to be stopped, or that is released with its group. */
-    record LetPodGo(ObservedPod pod, String reason) implements Step {}
+    record LetPodGo(ObservedPod pod, Optional<Evidence.Kind> evidence) implements Step {
+        @Override
+        public String reason() {
+            return evidence.map(Enum::name).orElse("GroupDeleted: the group no longer manages the pod");
+        }
+    }
 
     /** Ask for a fence of this boot of a node, as evidence for the pods with these uids; higher priorities first. */
-    record AskFence(String node, Machine machine, Set<String> covers, int priority, String reason) implements Step {}
+    record AskFence(String node, Machine machine, Set<String> covers, int priority, Reason cause) implements Step {
+        @Override
+        public String reason() { return cause.name(); }
+    }
 
     /** Have the nodes that vote by a licence promise that nobody will run the group by it again. */
     record AskSeal(VotingConfig licence, String reason) implements Step {}

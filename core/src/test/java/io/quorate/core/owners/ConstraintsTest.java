@@ -3,6 +3,7 @@ package io.quorate.core.owners;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Given;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.step.Refusal;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ class ConstraintsTest {
                 groups: {shop/a: ready on n1}
                 """);
 
-        assertThat(Constraints.bar(required, required.node("n1"))).map(Refusal::reason).contains("GroupIsThere");
+        assertThat(Constraints.bar(required, required.node("n1"))).map(Refusal::reason).contains(Reason.GroupIsThere);
         assertThat(Constraints.bar(required, required.node("n2"))).isEmpty();
         assertThat(Constraints.bar(preferred, preferred.node("n1"))).isEmpty();
         assertThat(Constraints.unkept(preferred, preferred.node("n1"))).isEqualTo(1);
@@ -33,7 +34,7 @@ class ConstraintsTest {
                 nodes: {n1: "online, room of shop/a apart from this", n2: "online, room of shop/a"}
                 """);
 
-        assertThat(Constraints.bar(state, state.node("n1"))).map(Refusal::reason).contains("GroupIsThere");
+        assertThat(Constraints.bar(state, state.node("n1"))).map(Refusal::reason).contains(Reason.GroupIsThere);
         assertThat(Constraints.bar(state, state.node("n2"))).isEmpty();
     }
 

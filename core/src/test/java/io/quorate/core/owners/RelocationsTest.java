@@ -3,6 +3,7 @@ package io.quorate.core.owners;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Given;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.report.RelocationAnswers;
 import io.quorate.core.report.Report;
 import io.quorate.core.state.Surroundings;
@@ -68,7 +69,7 @@ class RelocationsTest {
                 group: {nodes: [n1, n2, n3]}
                 relocations: [a away from n1 for 30m]
                 """));
-        assertThat(s.owner("n1")).map(Owner::reason).hasValue("Relocation");
+        assertThat(s.owner("n1")).map(Owner::reason).hasValue(Reason.Relocation);
         assertThat(s.successor()).hasValue("n2");
     }
 

@@ -3,6 +3,7 @@ package io.quorate.core.owners;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Given;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.state.GroupState;
 import io.quorate.core.step.Refusal;
 import java.util.Optional;
@@ -67,7 +68,7 @@ class StartupTest {
                 """);
 
         assertThat(bar(rest, "n1")).isEmpty();
-        assertThat(bar(rest, "n2")).map(Refusal::reason).contains("NotHome");
+        assertThat(bar(rest, "n2")).map(Refusal::reason).contains(Reason.NotHome);
         assertThat(bar(failover, "n2")).isEmpty();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Given;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.report.Report.Answer;
 import io.quorate.core.report.Report.Condition;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,7 @@ class ConditionsTest {
         var text = SUSPENDED.replace("QuorumLost", "QuorumLost, instances: ['db-0 on n1%s']")
                 + "pods: {db-0: \"on n1, held, epoch 1, deleted\"}\n";
         assertThat(condition("Suspended", text.formatted(""))).returns(Answer.FALSE, Condition::answer)
-                .returns("StopNotProven", Condition::reason);
+                .returns(Reason.StopNotProven, Condition::reason);
         assertThat(condition("Suspended", text.formatted(", stopped by StopProof")).answer()).isEqualTo(Answer.TRUE);
     }
 
@@ -51,14 +52,14 @@ class ConditionsTest {
     @Test
     void suspended_is_not_said_while_votes_are_undecided() {
         assertThat(condition("Suspended", SUSPENDED.replace("silent 40s", "unproven 3s")))
-                .returns(Answer.FALSE, Condition::answer).returns("OperatorBlind", Condition::reason);
+                .returns(Answer.FALSE, Condition::answer).returns(Reason.OperatorBlind, Condition::reason);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Active", "Exclusive", "Suspended"})
     void of_a_group_whose_record_cannot_be_read_nothing_is_said(String type) {
         assertThat(condition(type, SUSPENDED.replaceAll("record: .*", "record: epoch is 'seven'")))
-                .returns(Answer.UNKNOWN, Condition::answer).returns("RecordUnreadable", Condition::reason);
+                .returns(Answer.UNKNOWN, Condition::answer).returns(Reason.RecordUnreadable, Condition::reason);
     }
 
     @ParameterizedTest
@@ -78,7 +79,7 @@ class ConditionsTest {
                 nodes: {n1: silent 40s}
                 record: {epoch: 1, claim: released n1 because NodeSilent, instances: [db-0 on n1]}
                 pods: {db-0: "on n1, held, epoch 1, deleted, running"}
-                """)).returns(Answer.FALSE, Condition::answer).returns("EvidenceMissing", Condition::reason);
+                """)).returns(Answer.FALSE, Condition::answer).returns(Reason.EvidenceMissing, Condition::reason);
     }
 
     @Test
@@ -87,8 +88,8 @@ class ConditionsTest {
                 "n3], onLoss: Freeze}\nnodes: {n2: silent 40s, n3: silent 40s}\nrecord");
         assertThat(condition("Active", text).answer()).isEqualTo(Answer.TRUE);
         assertThat(condition("Ready", text)).returns(Answer.FALSE, Condition::answer)
-                .returns("VotesMissing", Condition::reason);
-        assertThat(condition("Suspended", text).reason()).isEqualTo("Frozen");
+                .returns(Reason.VotesMissing, Condition::reason);
+        assertThat(condition("Suspended", text).reason()).isEqualTo(Reason.Frozen);
     }
 
     @Test
@@ -98,7 +99,7 @@ class ConditionsTest {
         var deleted = "db-0: \"on n1, held, epoch 1, deleted\"";
         assertThat(condition("Ready", text.formatted("", deleted)).answer()).isEqualTo(Answer.FALSE);
         assertThat(condition("Ready", text.formatted(", stopped by StopProof", deleted)))
-                .returns(Answer.TRUE, Condition::answer).returns("Stopped", Condition::reason);
+                .returns(Answer.TRUE, Condition::answer).returns(Reason.Stopped, Condition::reason);
         assertThat(condition("Active", text.formatted(", stopped by StopProof", deleted)).answer())
                 .isEqualTo(Answer.FALSE);
         assertThat(condition("Ready", text.formatted(", stopped by StopProof", "db-1: \"on n2, running\"")))
@@ -121,16 +122,16 @@ class ConditionsTest {
                 .returns(Answer.TRUE, Condition::answer)
                 .satisfies(c -> assertThat(c.message()).contains("spec.run is Paused"));
         assertThat(condition("Suspended", SUSPENDED.replace("n3]}", "n3], run: Stopped}")))
-                .returns(Answer.FALSE, Condition::answer).returns("Stopped", Condition::reason);
+                .returns(Answer.FALSE, Condition::answer).returns(Reason.Stopped, Condition::reason);
     }
 
     @Test
     void of_a_group_whose_node_is_silent_nobody_knows_whether_it_is_active() {
         assertThat(condition("Active", READY + "nodes: {n1: silent 40s}")).returns(Answer.UNKNOWN, Condition::answer)
-                .returns("NodeSilent", Condition::reason);
+                .returns(Reason.NodeSilent, Condition::reason);
     }
 
     private static Condition condition(String type, String text) {
-        return Report.of(Situation.of(Given.of(text))).condition(type);
+        return Report.of(Situation.of(Given.of(text))).condition(ConditionType.valueOf(type));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Given;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Decision;
 import io.quorate.core.record.GroupRecord;
@@ -18,8 +19,9 @@ class HistoryTest {
         var record = situation.record();
         for (var epoch = 2; epoch <= 100; epoch++) {
             record = record.decided(
-                    new Claim(epoch, "n1", Given.machine("n1"), Claim.State.HELD, Given.NOW, Decision.VOTERS_CHANGED),
-                    new Decision(epoch, Given.NOW, Decision.Action.Adopt, "n1", "n1", Decision.VOTERS_CHANGED, "",
+                    new Claim(epoch, "n1", Given.machine("n1"), Claim.State.HELD, Given.NOW,
+                            Reason.VotersChanged.name()),
+                    new Decision(epoch, Given.NOW, Decision.Action.Adopt, "n1", "n1", Reason.VotersChanged.name(), "",
                             Decision.Times.NONE));
         }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Given;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.report.Report.Answer;
 import io.quorate.core.report.Report.Condition;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ class ReadyToFailOverTest {
 
     @Test
     void a_group_that_is_active_nowhere_cannot_fail_over() {
-        assertThat(condition("group: {nodes: [n1, n2, n3]}").reason()).isEqualTo("NotActive");
+        assertThat(condition("group: {nodes: [n1, n2, n3]}").reason()).isEqualTo(Reason.NotActive);
     }
 
     @Test
@@ -38,7 +39,7 @@ class ReadyToFailOverTest {
     @Test
     void of_two_owners_none_may_be_lost_unless_the_control_plane_votes() {
         var two = "group: {nodes: [n1, n2], witness: %s, accepts: [Unfenced]}\nrecord: {epoch: 1, claim: held n1}\n";
-        assertThat(condition(two.formatted("None")).reason()).isEqualTo("NoMargin");
+        assertThat(condition(two.formatted("None")).reason()).isEqualTo(Reason.NoMargin);
         assertThat(condition(two.formatted("ControlPlane")).answer()).isEqualTo(Answer.TRUE);
     }
 
@@ -48,7 +49,7 @@ class ReadyToFailOverTest {
                 group: {nodes: [n1, n2, n3], onLoss: Freeze}
                 nodes: {n2: silent 60s, n3: silent 60s}
                 record: {epoch: 1, claim: held n1}
-                """).reason()).isEqualTo("NotQuorate");
+                """).reason()).isEqualTo(Reason.NotQuorate);
     }
 
     @Test
@@ -65,14 +66,14 @@ class ReadyToFailOverTest {
         assertThat(condition("""
                 group: {nodes: [n1, n2, n3]}
                 record: {epoch: 1, claim: held n1}
-                """)).returns("NoFencing", Condition::reason).returns(Answer.FALSE, Condition::answer)
+                """)).returns(Reason.NoFencing, Condition::reason).returns(Answer.FALSE, Condition::answer)
                 .returns("If n1 failed, an administrator would have to confirm that it is"
                         + " powered off. Create a FencingMethod that selects the node.", Condition::message);
         assertThat(condition("""
                 group: {nodes: [n1, n2, n3], accepts: [OutOfService]}
                 nodes: {n1: "online, fenceable"}
                 record: {epoch: 1, claim: held n1}
-                """).reason()).isEqualTo("NoFencing");
+                """).reason()).isEqualTo(Reason.NoFencing);
         assertThat(condition("""
                 group: {nodes: [n1, n2, n3], accepts: [NodeDeleted]}
                 record: {epoch: 1, claim: held n1}
@@ -87,9 +88,9 @@ class ReadyToFailOverTest {
                 nodes: {n1: "online, %s"}
                 record: {epoch: 1, claim: held n1}
                 """;
-        assertThat(condition(text.formatted("broken method"))).returns("NoFencing", Condition::reason)
+        assertThat(condition(text.formatted("broken method"))).returns(Reason.NoFencing, Condition::reason)
                 .extracting(Condition::message).asString().contains("is not Ready", "kubectl get fencingmethods");
-        assertThat(condition(text.formatted("fenceable by a person"))).returns("NoFencing", Condition::reason)
+        assertThat(condition(text.formatted("fenceable by a person"))).returns(Reason.NoFencing, Condition::reason)
                 .extracting(Condition::message).asString().contains("needs manual confirmation");
     }
 
@@ -99,7 +100,7 @@ class ReadyToFailOverTest {
                 group: {nodes: [n1, n2, n3], run: Paused}
                 nodes: {n1: "online, fenceable"}
                 record: {epoch: 1, claim: held n1}
-                """).reason()).isEqualTo("Paused");
+                """).reason()).isEqualTo(Reason.Paused);
     }
 
     private static Condition condition(String text) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.Given;
 import io.quorate.core.Planner;
 import io.quorate.core.owners.Situation;
-import io.quorate.core.step.Refusal;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -79,7 +78,7 @@ class StalledConditionTest {
                 pods: {db-a: "on n1, held, epoch 1, deleted, running", db-b: "on n1, held, epoch 1, deleted, running",
                   db-c: "on n2, held, epoch 2, deleted, running"}
                 """;
-        assertThat(Planner.plan(Given.of(two)).report().condition("Stalled").message())
+        assertThat(Planner.plan(Given.of(two)).report().condition(ConditionType.Stalled).message())
                 .containsOnlyOnce("Power off n1").containsOnlyOnce("Power off n2");
     }
 
@@ -154,6 +153,6 @@ class StalledConditionTest {
 
     private static Optional<String> reason(String text) {
         var s = Situation.of(Given.of(text));
-        return StalledCondition.of(s, Report.of(s).doubts()).map(Refusal::reason);
+        return StalledCondition.of(s, Report.of(s).doubts()).map(r -> r.reason().name());
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Given;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.step.Refusal;
 import org.junit.jupiter.api.Test;
 
@@ -64,7 +65,7 @@ class FailbackTest {
                 nodes: {n1: "online, record down, up for 1h"}
                 record: {epoch: 1, claim: held n2}
                 """));
-        assertThat(Failback.refusal(s, "n1")).map(Refusal::reason).hasValue("NotUp");
+        assertThat(Failback.refusal(s, "n1")).map(Refusal::reason).hasValue(Reason.NotUp);
     }
 
     @Test
@@ -100,6 +101,6 @@ class FailbackTest {
                 record: {epoch: 1, claim: held n2}
                 window: open
                 """));
-        assertThat(Failback.refusal(s, "n1")).map(Refusal::reason).hasValue("Soaking");
+        assertThat(Failback.refusal(s, "n1")).map(Refusal::reason).hasValue(Reason.Soaking);
     }
 }

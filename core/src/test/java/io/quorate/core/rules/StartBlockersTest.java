@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.Given;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.spec.Resource;
-import io.quorate.core.step.Refusal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -97,10 +96,11 @@ class StartBlockersTest {
     }
 
     private static String reason(String text) {
-        return StartBlockers.refusal(Situation.of(Given.of(text))).map(Refusal::reason).orElse("");
+        return StartBlockers.refusal(Situation.of(Given.of(text))).map(r -> r.reason().name()).orElse("");
     }
 
     private static String obstacle(String text) {
-        return StartBlockers.obstacle(Situation.of(Given.of(text)), Resource.MAIN).map(Refusal::reason).orElse("");
+        return StartBlockers.obstacle(Situation.of(Given.of(text)), Resource.MAIN).map(r -> r.reason().name())
+                .orElse("");
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Given;
 import io.quorate.core.owners.Situation;
-import io.quorate.core.step.Refusal;
 import org.junit.jupiter.api.Test;
 
 class WorkloadFailureTest {
@@ -35,6 +34,6 @@ class WorkloadFailureTest {
     /** Why the node is not left; empty if it is. */
     private static String stays(String resources) {
         var s = Situation.of(Given.of(HALF.formatted(resources)));
-        return WorkloadFailure.of(s, "n1").orElseThrow().stays(s).map(Refusal::reason).orElse("");
+        return WorkloadFailure.of(s, "n1").orElseThrow().stays(s).map(r -> r.reason().name()).orElse("");
     }
 }

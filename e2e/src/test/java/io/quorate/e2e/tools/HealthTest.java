@@ -14,6 +14,7 @@ import io.quorate.core.fence.FencePlan;
 import io.quorate.core.fence.FenceState.Verdict;
 import io.quorate.core.owners.Relocations.Phase;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.report.Report;
 import io.quorate.core.step.Refusal;
 import io.quorate.e2e.cluster.ControlPlane;
@@ -178,7 +179,7 @@ class HealthTest {
     Stream<DynamicTest> fencing_method_health(ControlPlane plane) {
         return Stream.concat(Stream.of(unreconciled(plane, METHOD, FencingMethod.class, "Progressing")),
                 Map.of("Current Healthy", Optional.<Refusal>empty(), "InProgress Progressing",
-                        Optional.of(Refusal.of("Fence", "TemplateMissing", "create it"))).entrySet().stream()
+                        Optional.of(Refusal.of("Fence", Reason.TemplateMissing, "create it"))).entrySet().stream()
                         .map(refusal -> DynamicTest.dynamicTest(refusal.getKey(),
                                 () -> assertThat(healthAfter(plane, METHOD, FencingMethod.class, (operator, m) -> {
                                     m.setStatus(MethodView.of(m, 0, refusal.getValue(), "", Instant.now()));

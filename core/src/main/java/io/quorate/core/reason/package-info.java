@@ -1,0 +1,2 @@
+/** The reasons that Quorate publishes. */
+package io.quorate.core.reason;
