@@ -32,14 +32,19 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!--
-      Which tests run, by the tags of io.quorate.sampling.Tags. Without a profile: a fixed set, the same on every commit and machine.
-    -->
-    <extended.tags>(extended &amp; !always) | root</extended.tags>
-    <included.tags>!(${extended.tags})</included.tags>
-    <!-- Makes sampling an error. -->
-    <quorate.fixed>true</quorate.fixed>
-    <!-- Turns sampling off, and widens the searches. -->
+    <!-- The three test tiers, by the tags of io.quorate.sampling.Tags. Each test is in exactly one. -->
+    <basic.tier>!(ci | root | sharded)</basic.tier>
+    <ci.tier>(ci | root) &amp; !sharded</ci.tier>
+    <sharded.tier>sharded</sharded.tier>
+    <!-- A build runs the tiers that its profiles select, or else the default. No test has the tag "nothing". -->
+    <default.tags>${basic.tier}</default.tags>
+    <basic.tags>nothing</basic.tags>
+    <ci.tags>nothing</ci.tags>
+    <shard.tags>nothing</shard.tags>
+    <included.tags>(${default.tags}) | (${basic.tags}) | (${ci.tags}) | (${shard.tags})</included.tags>
+    <!-- Skips the phases of e2e that have no test of the basic tier. -->
+    <basic.only>true</basic.only>
+    <!-- Widens the searches. -->
     <quorate.full>false</quorate.full>
     <!-- How far Java optimizes the tests while they run: in a few minutes more than this costs more than it gains. -->
     <compiled>1</compiled>
@@ -332,16 +337,82 @@
       <id>quick</id>
       <properties>
         <checks>-XepDisableAllChecks</checks>
-        <included.tags>!(${extended.tags} | search)</included.tags>
+        <default.tags>${basic.tier} &amp; !search</default.tags>
       </properties>
     </profile>
     <profile>
-      <!-- Only the tests that mvn verify leaves out: real nodes, slow tests, and a sample of each long search. -->
-      <id>extended</id>
+      <!-- Wider searches, and all tiers unless one of the profiles below selects some. Takes hours. -->
+      <id>full</id>
       <properties>
-        <included.tags>${extended.tags}</included.tags>
-        <quorate.fixed>false</quorate.fixed>
+        <default.tags>any() | none()</default.tags>
+        <basic.only>false</basic.only>
+        <quorate.full>true</quorate.full>
+        <compiled>4</compiled>
       </properties>
+    </profile>
+    <profile>
+      <!-- Selects the tests of a plain mvn verify. -->
+      <id>basic</id>
+      <properties>
+        <default.tags>nothing</default.tags>
+        <basic.tags>${basic.tier}</basic.tags>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Selects the slow tests that every CI run includes. -->
+      <id>ci</id>
+      <properties>
+        <default.tags>nothing</default.tags>
+        <ci.tags>${ci.tier}</ci.tags>
+        <basic.only>false</basic.only>
+      </properties>
+    </profile>
+    <profile>
+      <!-- -Dshard=k/n selects one of n parts of the remaining cases. -->
+      <id>shard</id>
+      <activation>
+        <property>
+          <name>shard</name>
+        </property>
+      </activation>
+      <properties>
+        <default.tags>nothing</default.tags>
+        <shard.tags>${sharded.tier}</shard.tags>
+        <basic.only>false</basic.only>
+        <invalid.shard>-Dshard=${shard} is invalid: use k/n with 1 &lt;= k &lt;= n &lt;= 999</invalid.shard>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>shard</id>
+                <inherited>false</inherited>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <failFast>true</failFast>
+                  <rules>
+                    <requireProperty>
+                      <property>shard</property>
+                      <regex>[1-9]\d{0,2}/[1-9]\d{0,2}</regex>
+                      <regexMessage>${invalid.shard}</regexMessage>
+                    </requireProperty>
+                    <evaluateBeanshell>
+                      <!-- Reads k/n as a fraction. -->
+                      <condition>1.0 * ${shard} &lt;= 1</condition>
+                      <message>${invalid.shard}</message>
+                    </evaluateBeanshell>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- A test that -Dtest names runs whatever its tags are. -->
@@ -353,17 +424,7 @@
       </activation>
       <properties>
         <included.tags>any() | none()</included.tags>
-        <quorate.fixed>false</quorate.fixed>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Every test and every case, with wider searches: hours instead of minutes. -->
-      <id>full</id>
-      <properties>
-        <included.tags>any() | none()</included.tags>
-        <quorate.fixed>false</quorate.fixed>
-        <quorate.full>true</quorate.full>
-        <compiled>4</compiled>
+        <basic.only>false</basic.only>
       </properties>
     </profile>
   </profiles>
@@ -419,7 +480,6 @@
             <trimStackTrace>true</trimStackTrace>
             <groups>${included.tags}</groups>
             <systemPropertyVariables>
-              <quorate.fixed>${quorate.fixed}</quorate.fixed>
               <quorate.full>${quorate.full}</quorate.full>
               <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/build/test-logging.properties</java.util.logging.config.file>
             </systemPropertyVariables>

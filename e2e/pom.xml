@@ -93,7 +93,7 @@
             </goals>
             <configuration>
               <excludedGroups>!root | agent-faults</excludedGroups>
-              <skip>${quorate.fixed}</skip>
+              <skip>${basic.only}</skip>
               <systemPropertyVariables>
                 <junit.jupiter.execution.parallel.config.fixed.parallelism>${real.clusters}</junit.jupiter.execution.parallel.config.fixed.parallelism>
                 <junit.jupiter.execution.parallel.config.fixed.max-pool-size>${real.clusters}</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
@@ -108,7 +108,7 @@
             </goals>
             <configuration>
               <excludedGroups>!agent-faults</excludedGroups>
-              <skip>${quorate.fixed}</skip>
+              <skip>${basic.only}</skip>
               <systemPropertyVariables>
                 <junit.jupiter.execution.parallel.config.fixed.parallelism>${real.clusters}</junit.jupiter.execution.parallel.config.fixed.parallelism>
                 <junit.jupiter.execution.parallel.config.fixed.max-pool-size>${real.clusters}</junit.jupiter.execution.parallel.config.fixed.max-pool-size>

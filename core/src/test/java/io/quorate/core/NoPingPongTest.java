@@ -13,8 +13,7 @@ import io.quorate.core.spec.QuorumPolicy;
 import io.quorate.core.spec.Resource;
 import io.quorate.core.spec.StartupPolicy;
 import io.quorate.core.state.Surroundings.Relocation;
-import io.quorate.sampling.Area;
-import io.quorate.sampling.Sampler;
+import io.quorate.sampling.Shard;
 import io.quorate.sampling.Tags;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +26,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Groups that look at each other come to rest: none drives another one about, whatever each of them prefers. */
-@Tag(Tags.EXTENDED)
 class NoPingPongTest {
 
     private static final String A = "shop/a";
@@ -70,13 +68,13 @@ class NoPingPongTest {
     }
 
     /** Each of them beside all. */
-    static List<Policy> drawn() {
-        return new Sampler<Policy>(NoPingPongTest.class, Policy::toString,
-                (_, file) -> Area.CORE.contains(file), 3).from(policies().toList());
+    static List<Policy> policiesOfShard() {
+        return Shard.select("placement policies", policies().toList());
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource("drawn")
+    @MethodSource("policiesOfShard")
+    @Tag(Tags.SHARDED)
     void two_groups_come_to_rest_after_every_event(Policy one) {
         policies().parallel().forEach(two -> Stream.of(NODES, NODES.reversed()).forEach(nodes -> Stream.of(0, 10)
                 .forEach(priority -> story(one, two, nodes, priority))));

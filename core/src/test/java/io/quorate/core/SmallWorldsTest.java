@@ -8,8 +8,7 @@ import io.quorate.core.SmallWorld.Means;
 import io.quorate.core.SmallWorld.Spot;
 import io.quorate.core.SmallWorld.Start;
 import io.quorate.core.spec.QuorumPolicy;
-import io.quorate.sampling.Area;
-import io.quorate.sampling.Sampler;
+import io.quorate.sampling.Shard;
 import io.quorate.sampling.Tags;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,12 +24,10 @@ import org.junit.jupiter.api.Test;
  * Small worlds: of each owner up, down, unknown or cordoned, with an instance or none, with evidence or none; with a
  * claim for nobody or any of them. In each the plan is checked, carried out and made anew until nothing is left to do.
  */
-@Tag(Tags.EXTENDED)
+@Tag(Tags.SHARDED)
 class SmallWorldsTest {
 
     private static final int ROUNDS = 30;
-    private static final Sampler<Owners> DRAW = new Sampler<>(SmallWorldsTest.class, Owners::toString,
-            (_, file) -> Area.CORE.contains(file), 500);
     private static final AtomicLong PLANS = new AtomicLong();
     private static final AtomicInteger LONGEST = new AtomicInteger();
 
@@ -55,7 +52,8 @@ class SmallWorldsTest {
     void three_owners() { follow("groups of three", owners(3, QuorumPolicy.MAJORITY)); }
 
     private static void follow(String what, List<Owners> all) {
-        tell(what, DRAW.from(all).parallelStream().flatMap(Owners::worlds).mapToInt(SmallWorldsTest::follow).sum());
+        tell(what, Shard.select(what, all).parallelStream()
+                .flatMap(Owners::worlds).mapToInt(SmallWorldsTest::follow).sum());
     }
 
     /** The first of the smallest worlds in which something is wrong. */

@@ -1,18 +1,21 @@
 package io.quorate.sampling;
 
-/** The JUnit tags by which the root {@code pom.xml} assigns tests to {@code mvn verify} or to {@code -Pextended}. */
+/**
+ * The JUnit tags by which the poms assign tests to tiers and phases. A test without {@link #CI}, {@link #SHARDED} or {@link #ROOT} is in the
+ * basic tier, which {@code mvn verify} runs.
+ */
 public final class Tags {
 
     /** A search over many generated cases. {@code -Pquick} skips it. */
     public static final String SEARCH = "search";
 
-    /** Sampled, or too slow for {@code mvn verify}: runs in {@code -Pextended}. */
-    public static final String EXTENDED = "extended";
+    /** Too slow for {@code mvn verify}, but part of every CI run ({@code -Pci}). */
+    public static final String CI = "ci";
 
-    /** Overrides {@link #EXTENDED} of its class for one test, which then runs in every {@code mvn verify} instead. */
-    public static final String ALWAYS = "always";
+    /** Runs with {@code -Dshard=k/n}. The test gets its cases from {@link Shard#select}, or is itself a case ({@code @Sharded} in e2e). */
+    public static final String SHARDED = "sharded";
 
-    /** Needs root: runs in {@code -Pextended}. */
+    /** Needs root. Implies {@link #CI} unless the test is {@link #SHARDED}. */
     public static final String ROOT = "root";
 
     /** Kills agents on real nodes. {@code e2e/pom.xml} runs these tests after all others, in a JVM of their own. */

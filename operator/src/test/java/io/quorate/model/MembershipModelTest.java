@@ -2,22 +2,30 @@ package io.quorate.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.sampling.Shard;
 import io.quorate.sampling.Tags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks {@code Membership.tla}, the model of owners that are selected by label, with TLC. */
-@Tag(Tags.EXTENDED)
+@Tag(Tags.SHARDED)
+@EnabledIf("isInShard")
 class MembershipModelTest {
     private static final Model MODEL = new Model("Membership", "SPECIFICATION Spec",
             Map.of("MaxFaults", "3", "MaxEpoch", "2", "Broken", "{}"),
             List.of("AtMostOne", "UsedNodesAreOwners", "MinorityNeverRecruits", "VotersKeepUp"));
+
+    /** The checks are short, so together they are one case. */
+    static boolean isInShard() {
+        return !Shard.select("membership models", List.of(MODEL)).isEmpty();
+    }
 
     @Test
     void the_invariants_hold(@TempDir Path dir) {

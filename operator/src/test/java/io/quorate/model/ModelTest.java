@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.model.Tlc.Outcome;
-import io.quorate.sampling.Area;
-import io.quorate.sampling.Sampler;
+import io.quorate.sampling.Shard;
 import io.quorate.sampling.Tags;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,39 +19,30 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The protocol, searched by a model checker: {@code src/test/tla/Quorate.tla}. Every state within the bounds is
- * visited. In a build only some of the questions are asked, and the other tests are skipped. {@code -Pfull} asks all, and
- * within wider bounds: there it goes as far as {@code -Dstates} says, nearest to the beginning first.
+ * visited. The checks of other shards are skipped. {@code -Pfull} uses wider bounds, and searches breadth-first up to
+ * {@code -Dstates} states.
  */
-@Tag(Tags.EXTENDED)
+@Tag(Tags.SHARDED)
 class ModelTest {
 
     private static final boolean FULL = Boolean.getBoolean("quorate.full");
-    /** They take minutes, and so come in their turn only. */
-    private static final Set<String> LONG = Set.of("invariants_hold_for_two_groups_that_share_nodes()",
-            "invariants_hold_for_one_group()");
     private static final int STATES = Integer.getInteger("states", 2_000_000);
-    private static List<String> drawn;
+    /** The display names of all tests. */
+    private static final List<String> CHECKS = Stream.concat(Stream.of(ModelTest.class.getDeclaredMethods())
+            .filter(m -> m.isAnnotationPresent(Test.class)).map(m -> m.getName() + "()").sorted(),
+            Stream.of(Mutant.values()).map(Mutant::name)).toList();
+    private static final List<String> SELECTED = Shard.select("checks of Quorate.tla", CHECKS);
 
     @TempDir
     Path dir;
 
     private String test;
 
-    /** By name, as the tests themselves are the questions. */
-    @BeforeAll
-    static void draw() {
-        var questions = Stream.concat(Stream.of(ModelTest.class.getDeclaredMethods())
-                .filter(m -> m.isAnnotationPresent(Test.class)).map(m -> m.getName() + "()").sorted(),
-                Stream.of(Mutant.values()).map(Mutant::name)).toList();
-        drawn = new Sampler<String>(ModelTest.class, q -> q,
-                (q, file) -> !LONG.contains(q) && Area.MODELS.contains(file), 1)
-                .from(questions);
-    }
-
     @BeforeEach
     void named(TestInfo info) {
         test = info.getDisplayName();
-        assumeTrue(drawn.contains(test), "another build asks this");
+        assertThat(CHECKS).as("the checks that are assigned to shards").contains(test);
+        assumeTrue(SELECTED.contains(test), "this check belongs to another shard");
     }
 
     /** Two operators, each with readings of different age; crashes, boots, cuts, deletions, late starts. */

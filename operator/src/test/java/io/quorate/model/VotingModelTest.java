@@ -1,31 +1,28 @@
 package io.quorate.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.sampling.Area;
-import io.quorate.sampling.Sampler;
+import io.quorate.sampling.Shard;
 import io.quorate.sampling.Tags;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the TLA+ models of the quorum lease, {@code Voting.tla}, {@code Offer.tla} and {@code Handover.tla}, with TLC. */
-@Tag(Tags.EXTENDED)
+@Tag(Tags.SHARDED)
 class VotingModelTest {
 
     private static final boolean FULL = Boolean.getBoolean("quorate.full");
 
     /** The configurations in which the invariants must hold. */
-    static final List<String> HOLDS = List.of("three nodes", "four nodes", "another list of voters", "revoked votes",
+    private static final List<String> HOLDS = List.of("three nodes", "four nodes", "another list of voters",
+            "revoked votes",
             "a handover");
 
     /**
@@ -49,10 +46,6 @@ class VotingModelTest {
             Map.entry("a voter that is to seal does not renew",
                     revoked().without(List.of("a voter that is to seal does not renew"))),
             Map.entry("the holder confirms an offer", offer().without(List.of("the holder confirms an offer")))));
-    static final List<String> VIOLATED = List.copyOf(EXPECTED_VIOLATIONS.keySet());
-
-    private static List<String> sampled;
-
     @TempDir
     Path dir;
 
@@ -89,16 +82,14 @@ class VotingModelTest {
                 List.of("EvidenceMeansStopped"));
     }
 
-    @BeforeAll
-    static void sample() {
-        var names = Stream.concat(HOLDS.stream(), VIOLATED.stream()).toList();
-        sampled = new Sampler<String>(VotingModelTest.class, q -> q,
-                (_, file) -> Area.MODELS.contains(file) || Area.VOTING.contains(file), 3)
-                .from(names);
+    static List<String> safeModels() { return Shard.select("safe voting models", HOLDS); }
+
+    static List<String> violatedModels() {
+        return Shard.select("voting models with a violation", List.copyOf(EXPECTED_VIOLATIONS.keySet()));
     }
 
-    @ParameterizedTest
-    @FieldSource("HOLDS")
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("safeModels")
     void at_most_one_node_runs_the_group(String name) {
         var model = switch (name) {
             case "three nodes" -> FULL ? voting().with("Hold", "2").with("Lock", "2") : voting();
@@ -107,20 +98,15 @@ class VotingModelTest {
             case "a handover" -> handover();
             default -> offer();
         };
-        var outcome = run(name, model, false);
+        var outcome = Tlc.run(name, model, false, dir);
 
         assertThat(outcome.violated()).as(outcome.trace()).isEmpty();
         assertThat(outcome.complete()).isTrue();
     }
 
-    @ParameterizedTest
-    @FieldSource("VIOLATED")
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("violatedModels")
     void model_checker_finds_the_expected_violation(String name) {
-        assertThat(run(name, EXPECTED_VIOLATIONS.get(name), true).violated()).isPresent();
-    }
-
-    private Tlc.Outcome run(String name, Model model, boolean brief) {
-        assumeTrue(sampled.contains(name), "this case is not in this build's sample");
-        return Tlc.run(name, model, brief, dir);
+        assertThat(Tlc.run(name, EXPECTED_VIOLATIONS.get(name), true, dir).violated()).isPresent();
     }
 }

@@ -38,12 +38,6 @@ record Mutant(String rule, String file, String find, String replace) {
         return "io.quorate." + file.replace('/', '.').replace(".java", "");
     }
 
-    /** Whether a change of this file, given from the repository's root on, may keep the mutant from being noticed. */
-    boolean concerns(String changed) {
-        return changed.endsWith("/main/java/io/quorate/" + file)
-                || changed.endsWith("/test/java/io/quorate/" + file.replace(".java", "Test.java"));
-    }
-
     /** The same place, and nothing changed there. */
     Mutant undone() { return new Mutant(rule, file, find, find); }
 

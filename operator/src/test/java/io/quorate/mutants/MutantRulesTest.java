@@ -3,7 +3,6 @@ package io.quorate.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
-import io.quorate.sampling.Checkout;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -13,13 +12,6 @@ class MutantRulesTest {
     @Test
     void there_are_sixty_rules_and_each_has_a_name_of_its_own() throws IOException {
         assertThat(Mutant.all()).hasSizeGreaterThanOrEqualTo(60).extracting(Mutant::rule).doesNotHaveDuplicates();
-    }
-
-    /** Otherwise a move of the sources would silently stop a change from selecting its mutants. */
-    @Test
-    void each_mutant_is_selected_by_a_change_to_its_source_file() throws IOException {
-        assertThat(Mutant.all()).allMatch(
-                mutant -> mutant.concerns(Checkout.ROOT.relativize(Checkout.source(mutant.file())).toString()));
     }
 
     @Test

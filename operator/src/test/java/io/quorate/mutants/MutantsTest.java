@@ -2,7 +2,7 @@ package io.quorate.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.sampling.Sampler;
+import io.quorate.sampling.Shard;
 import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -22,10 +22,10 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Each safety rule is taken out in turn, and some test must notice: first of all the one that has the changed class's
- * name. The table of who noticed what first is written to {@code target/mutants.txt}. A build takes out what concerns its
- * change, and some; {@code -Dmutant=WORDS} all rules with these words, and no others.
+ * name. The table of who noticed what first is written to {@code target/mutants.txt}. {@code -Dmutant=REGEX}
+ * selects rules by name.
  */
-@Tag(Tags.EXTENDED)
+@Tag(Tags.SHARDED)
 class MutantsTest {
 
     /** What may notice, the quickest first. */
@@ -75,10 +75,10 @@ class MutantsTest {
     }
 
     private static List<Mutant> taken() throws IOException {
-        var words = System.getProperty("mutant");
-        return words == null
-                ? new Sampler<>(MutantsTest.class, Mutant::rule, Mutant::concerns, 50).from(Mutant.all())
-                : Mutant.all().stream().filter(m -> Pattern.compile(words).matcher(m.rule()).find()).toList();
+        var names = Pattern.compile(System.getProperty("mutant", ""));
+        var matching = Mutant.all().stream().filter(m -> names.matcher(m.rule()).find()).toList();
+        assertThat(matching).as("mutants that match -Dmutant=%s", names).isNotEmpty();
+        return Shard.select("mutants", matching);
     }
 
     /** One verdict of each test that noticed something. */

@@ -3,29 +3,30 @@ package io.quorate.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.sampling.Change;
+import io.quorate.sampling.Shard;
 import io.quorate.sampling.Tags;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random clusters, faults and orders of events: the invariants hold after each, and when the faults end all is well.
- * {@code mvn verify} runs fixed seeds; {@code -Pextended} runs other seeds at each commit. {@code -Dschedules=1000000} plays that many, from seed {@code -Dfirst} on;
- * {@code -Dseed} tells the story of one.
+ * All seeds are fixed. {@code -Dschedules=1000000} runs that many, starting at seed {@code -Dfirst}. {@code -Dseed} prints the trace of one.
  */
 @Tag(Tags.SEARCH)
 class SimulationTest {
 
     private static final boolean FULL = Boolean.getBoolean("quorate.full");
     private static final int MOST = 20_000;
-    private static final int SCHEDULES = Integer.getInteger("schedules", FULL ? MOST / 2 : 300);
+    private static final int SCHEDULES_PER_SHARD = 300;
+    private static final int SCHEDULES = Integer.getInteger("schedules",
+            FULL ? MOST / 2 : SCHEDULES_PER_SHARD * Shard.current().count());
     private static final int FIXED_SCHEDULES = 50;
     private static final int FIXED_POOL_SCHEDULES = 25;
     private static final int STRETCH = 200;
@@ -36,19 +37,19 @@ class SimulationTest {
     @Test
     void invariants_hold_in_a_fixed_set_of_schedules() {
         assumeTrue(System.getProperty("seed") == null, "only one schedule was requested");
-        assertThat(allBroken(0, FIXED_SCHEDULES)).isEmpty();
+        assertThat(allBroken(range(0, FIXED_SCHEDULES))).isEmpty();
     }
 
     @Test
     void invariants_hold_in_a_fixed_set_of_schedules_with_node_pools() {
         assumeTrue(System.getProperty("seed") == null, "only one schedule was requested");
 
-        assertThat(allBroken(-FIXED_POOL_SCHEDULES, FIXED_POOL_SCHEDULES)).isEmpty();
+        assertThat(allBroken(range(-FIXED_POOL_SCHEDULES, FIXED_POOL_SCHEDULES))).isEmpty();
         assertThat(occurred).containsKey(Fault.OWNER_REPLACED);
     }
 
     @Test
-    @Tag(Tags.EXTENDED)
+    @Tag(Tags.SHARDED)
     void invariants_hold_under_random_faults_and_schedules() {
         var seed = Long.getLong("seed");
         if (seed != null) {
@@ -56,31 +57,39 @@ class SimulationTest {
             assertThat(broken(seed)).isEmpty();
             return;
         }
-        var broken = new ArrayList<String>();
-        long first = Long.getLong("first", Change.ofThisBuild().number() * MOST);
-        var done = 0;
-        // What never occurs proves nothing: -Pfull waits for a fault that has not come yet.
-        while (done < SCHEDULES || FULL && done < MOST && occurred.size() < Fault.values().length) {
-            var began = System.nanoTime();
-            var next = done < SCHEDULES ? Math.min(SCHEDULES - done, MOST) : STRETCH;
-            broken.addAll(allBroken(first + done, next));
-            // A third as many schedules have node pools. Their seeds are negative.
-            broken.addAll(allBroken(-(first + done) - next / 3, next / 3));
-            done += next;
-            System.out.printf("simulation: %,d schedules from -Dfirst=%d on, %.0f a second on %d cores%n", done, first,
-                    next * 1e9 / (System.nanoTime() - began), Runtime.getRuntime().availableProcessors());
-        }
-        System.out.println("simulation: schedules with " + occurred);
+        var seeds = Shard.select("simulated schedules", seeds(Long.getLong("first", 0), SCHEDULES));
+        var began = System.nanoTime();
+        var broken = allBroken(seeds);
+        System.out.printf("simulation: %.0f schedules a second on %d cores, with %s%n",
+                seeds.size() * 1e9 / (System.nanoTime() - began), Runtime.getRuntime().availableProcessors(), occurred);
         assertThat(broken).isEmpty();
-        if (FULL) {
-            assertThat(occurred).containsKeys(Fault.values());
+    }
+
+    /** A fault that never occurs is not tested. The seeds of one shard may miss a rare fault, so this is a case of its own. */
+    @Test
+    @Tag(Tags.SHARDED)
+    void every_fault_occurs_in_some_schedule() {
+        assumeTrue(FULL && Shard.current().number() == 1, "only the first shard of -Pfull checks this");
+
+        for (var first = 0; first < MOST && occurred.size() < Fault.values().length; first += STRETCH) {
+            assertThat(allBroken(seeds(first, STRETCH))).isEmpty();
         }
+        assertThat(occurred).containsKeys(Fault.values());
+    }
+
+    /** Returns consecutive seeds, and a third as many negative ones, whose schedules have node pools. */
+    private static List<Long> seeds(long first, int count) {
+        return Stream.concat(range(first, count).stream(), range(-first - count / 3, count / 3).stream()).toList();
+    }
+
+    private static List<Long> range(long first, int count) {
+        return LongStream.range(first, first + count).boxed().toList();
     }
 
     /** Each is told at once, and the rest is played all the same: a run may take hours. */
-    private List<String> allBroken(long from, int schedules) {
-        return LongStream.range(from, from + schedules).parallel()
-                .mapToObj(seed -> broken(seed, f -> occurred.merge(f, 1, Integer::sum))).flatMap(Optional::stream)
+    private List<String> allBroken(List<Long> seeds) {
+        return seeds.parallelStream()
+                .map(seed -> broken(seed, f -> occurred.merge(f, 1, Integer::sum))).flatMap(Optional::stream)
                 .peek(System.out::println).toList();
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.quorate.core.state.Heartbeat;
-import io.quorate.sampling.Change;
+import io.quorate.sampling.Shard;
 import io.quorate.sampling.Tags;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,35 +26,36 @@ import org.junit.jupiter.api.Test;
  * One node's Lease in many random orders of events: renewals, a watch that is late or silent, questions that are long on
  * their way, answers that overtake each other, an API server that is away. What is said of the node must be true.
  */
-@Tag(Tags.EXTENDED)
+@Tag(Tags.SHARDED)
 class HeartbeatWorldsTest {
 
-    private static final int WORLDS = Boolean.getBoolean("quorate.full") ? 100_000 : 5000;
+    private static final int WORLDS = 100_000;
     private static final int EVENTS = 80;
 
-    /** Other worlds for each commit. */
     @Test
     void what_is_said_of_a_node_is_true() {
-        assertThat(wrong(Change.ofThisBuild().number() * 100_000, WORLDS)).isEmpty();
+        assertThat(wrong(Shard.select("heartbeat worlds", seeds(WORLDS)))).isEmpty();
     }
 
     @Test
     void who_renews_is_not_lost_and_who_renews_no_more_is_found_in_time() {
-        assertThat(late(Change.ofThisBuild().number() * 100_000, WORLDS)).isEmpty();
+        assertThat(late(Shard.select("heartbeat worlds", seeds(WORLDS)))).isEmpty();
     }
 
     /** What is said and not true in the first worlds, if anything. */
     static Optional<String> noticed() {
-        return wrong(0, 20_000).or(() -> late(0, 5000));
+        return wrong(seeds(20_000)).or(() -> late(seeds(5000)));
     }
 
-    private static Optional<String> late(long first, int worlds) {
-        return LongStream.range(first, first + worlds).parallel().mapToObj(Kubelet::play).flatMap(Optional::stream)
+    private static List<Long> seeds(int count) { return LongStream.range(0, count).boxed().toList(); }
+
+    private static Optional<String> late(List<Long> seeds) {
+        return seeds.parallelStream().map(Kubelet::play).flatMap(Optional::stream)
                 .findFirst();
     }
 
-    private static Optional<String> wrong(long first, int worlds) {
-        return LongStream.range(first, first + worlds).parallel().mapToObj(World::play).flatMap(Optional::stream)
+    private static Optional<String> wrong(List<Long> seeds) {
+        return seeds.parallelStream().map(World::play).flatMap(Optional::stream)
                 .findFirst();
     }
 

@@ -8,11 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.Wrong;
 import io.quorate.e2e.process.CommandFailed;
-import io.quorate.sampling.Area;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -306,7 +305,7 @@ class BadInputTest {
                     + " Recreate",
             "TWO_WORKLOADS | several workloads carry the group's label | keep the label in only one pod template",
             "SIDE_BY_SIDE | Job db: spec.parallelism is 2 | set it to 1"})
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_workload_of_the_wrong_shape_is_not_started(Workloads workload, String told, String remedy, Scene scene) {
         scene.create(GROUP, workload.manifest);
         scene.operator();
@@ -329,7 +328,7 @@ class BadInputTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_pod_for_a_group_that_does_not_exist_waits_and_its_event_says_why(Scene scene) {
         scene.operator();
         scene.kubectl("run", "of-no-group", "--image=none", "--overrides",

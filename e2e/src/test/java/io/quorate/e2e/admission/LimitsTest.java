@@ -6,10 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.process.CommandFailed;
-import io.quorate.sampling.Area;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,7 @@ class LimitsTest {
     private static final String LONGEST = "g".repeat(63);
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_group_of_32_owners_and_the_longest_names_runs_and_moves(Scene scene) {
         var resource = "r".repeat(63);
         scene.create("""

@@ -2,9 +2,8 @@ package io.quorate.e2e.binaries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.process.Unmet;
-import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is missing is said in one line before anything is built. */
-@Sampled(affectedBy = Area.HARNESS)
+@Sharded
 class BinariesTest {
     /** There is a folder that has no room on any machine. */
     private static final Path NO_ROOM = Path.of("/proc");

@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.e2e.fixture.Cli;
 import io.quorate.e2e.fixture.Cli.Result;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.process.ChildProcess;
-import io.quorate.sampling.Area;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -92,7 +91,7 @@ class CliInputTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.CLI)
+    @Sharded
     void a_watch_in_a_pipe_appends_the_rows_that_change(Scene scene) {
         scene.active(Scene.STATEFUL_SET);
         var log = scene.plane().log("watch-" + scene.namespace());

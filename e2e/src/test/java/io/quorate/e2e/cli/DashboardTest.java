@@ -8,8 +8,8 @@ import io.quorate.cli.web.PageContent;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.fixture.Cli;
 import io.quorate.e2e.fixture.OnOwnCluster;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.process.ChildProcess;
-import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -25,7 +24,7 @@ import org.openqa.selenium.Keys;
 
 /** The page in a real browser. */
 @OnOwnCluster
-@Tag(Tags.EXTENDED)
+@Sharded
 class DashboardTest {
 
     private static final String HOSTILE = "</script><img src=x onerror='document.title=1'><!-- @SCRIPT@";

@@ -11,11 +11,10 @@ import io.quorate.e2e.cluster.Groups;
 import io.quorate.e2e.fixture.Cli;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.OnOwnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.kwok.KwokNode;
 import io.quorate.e2e.kwok.StandInAgent;
-import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * outages has its own copy of the cluster's groups, whose lost nodes are mapped to the same few real ones, so that two crashes cover all.
  */
 @OnOwnCluster
-@Sampled(affectedBy = Area.CLI)
+@Sharded
 class SimulateTest {
 
     /** The nodes n202 to n218, numbered from 0. */

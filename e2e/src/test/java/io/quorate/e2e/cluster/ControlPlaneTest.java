@@ -11,12 +11,11 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.quorate.e2e.binaries.Binaries;
 import io.quorate.e2e.fixture.Cluster;
-import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.kwok.KwokNode;
 import io.quorate.e2e.process.ChildProcess;
 import io.quorate.e2e.process.CommandFailed;
 import io.quorate.e2e.process.Ports;
-import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -33,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the tests' control plane and nodes promise; every other test relies on it. */
-@Sampled(affectedBy = Area.HARNESS)
+@Sharded
 class ControlPlaneTest {
     private static final String NAMESPACE = "default";
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -5,15 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.e2e.binaries.Binaries;
 import io.quorate.e2e.fixture.Processes;
-import io.quorate.e2e.fixture.Sampled;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ctrl-C in the middle of the demo. */
-@Sampled(affectedBy = Area.HARNESS)
+@Sharded
 class DemoSignalTest {
     @TempDir
     Path dir;

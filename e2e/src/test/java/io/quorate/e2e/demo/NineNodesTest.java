@@ -4,17 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.binaries.Binaries;
 import io.quorate.e2e.cluster.ControlPlane;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.narrate.Timeline;
-import io.quorate.sampling.Tags;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The patent's cluster and both its stories, with P2, P4 and P5 counted in the audit log. On a control plane of its own. */
-@Tag(Tags.EXTENDED)
+@Sharded
 class NineNodesTest {
 
     @Test

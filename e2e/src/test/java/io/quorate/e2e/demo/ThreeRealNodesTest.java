@@ -6,6 +6,7 @@ import io.quorate.e2e.binaries.Binaries;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.NodeNetwork;
 import io.quorate.e2e.cluster.NodePrograms;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.narrate.Timeline;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @EnabledIfSystemProperty(named = "quorate.full", matches = "true")
 @Isolated
 @OnRealNodes
+@Sharded
 class ThreeRealNodesTest {
 
     @Test

@@ -6,9 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.cluster.AdmissionPolicies;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import org.junit.jupiter.api.Test;
 
 /** Runs the main stories in a namespace with the admission rules that platform teams commonly apply. */
@@ -102,7 +101,7 @@ class CompanyPoliciesTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_newer_policy_that_would_reject_the_next_pod_is_reported_before_a_failure(Scene scene) {
         scene.create(UNFENCED, STATEFUL_SET.replace("image: none", COMPLIANT));
         var operator = scene.operator();
@@ -119,7 +118,7 @@ class CompanyPoliciesTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_mutation_that_removes_the_pin_is_foreseen_and_never_opens_the_gate(Scene scene) {
         scene.create(UNFENCED, STATEFUL_SET);
         var operator = scene.operator();

@@ -57,8 +57,7 @@ import io.quorate.e2e.fixture.Strikes;
 import io.quorate.e2e.fixture.TestOperator;
 import io.quorate.e2e.fixture.Wire;
 import io.quorate.e2e.fixture.WriteSite;
-import io.quorate.sampling.Area;
-import io.quorate.sampling.Sampler;
+import io.quorate.sampling.Shard;
 import io.quorate.sampling.Tags;
 import java.time.Clock;
 import java.time.Duration;
@@ -77,8 +76,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every write that an operator makes, struck by every fault: it ends where it should, and then is quiet. A build plays some
- * of them.
+ * Every write that an operator makes, struck by every fault: it ends where it should, and then is quiet.
  */
 @OnCluster
 class CrashPointsTest {
@@ -86,8 +84,6 @@ class CrashPointsTest {
     private static final Set<List<?>> PASSED = ConcurrentHashMap.newKeySet();
     /** Whoever follows one that was killed has to see anew that a node is silent: more than a few take minutes. */
     private static final int DEATHS = 5;
-    /** Of what a change concerns, as many are played as take a minute or two. */
-    private static final int MOST = 6;
 
     private static final String METHOD = FencingSteps.METHOD.formatted("ipmi", 10,
             "type: Job\n  job: {podTemplate: fence-ipmi}");
@@ -312,24 +308,13 @@ class CrashPointsTest {
     /** One course, and a fault that strikes its writes one after another. */
     private record Crash(Course course, Fault fault, List<WriteSite> sites) {
 
-        boolean concerns(String file) {
-            return Area.CRASH_POINTS.contains(file) || sites.stream()
-                    .anyMatch(s -> s.madeBy(file));
-        }
-
         @Override
         public String toString() { return course + ": " + fault + " at " + sites; }
     }
 
-    /**
-     * Those that concern the change, and a share of the others. All of some: {@code -Dcase=START,CLAIMED,CONFLICT}; a regular
-     * expression.
-     */
+    /** {@code -Dcase=START,CLAIMED,CONFLICT} selects cases by a regular expression. */
     static List<Crash> crashes() {
-        var all = Stream.of(Course.values()).flatMap(CrashPointsTest::of).toList();
-        return System.getProperty("case") == null
-                ? new Sampler<>(CrashPointsTest.class, Crash::toString, Crash::concerns, MOST).from(all)
-                : all;
+        return Shard.select("crash points", Stream.of(Course.values()).flatMap(CrashPointsTest::of).toList());
     }
 
     private static Stream<Crash> of(Course course) {
@@ -359,7 +344,7 @@ class CrashPointsTest {
 
     @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
     @MethodSource("crashes")
-    @Tag(Tags.EXTENDED)
+    @Tag(Tags.SHARDED)
     void a_group_gets_where_it_should(Crash crash, Scene scene) throws Exception {
         var course = crash.course();
         try (var observer = new Observer(scene.plane(), scene.namespace());

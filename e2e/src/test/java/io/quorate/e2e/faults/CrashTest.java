@@ -11,10 +11,8 @@ import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.HeldOperator;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.OperatorSetup;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
-import io.quorate.sampling.Tags;
+import io.quorate.e2e.fixture.Sharded;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Clock;
@@ -23,15 +21,14 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The operator ends between two of its writes; the next one goes on from what is there. */
 @OnCluster
-@Sampled(affectedBy = Area.OPERATOR)
 class CrashTest {
 
     @Test
+    @Sharded
     void killed_between_claim_and_gate_the_claim_is_carried_out_by_the_next(Scene scene) {
         scene.create(GROUP, STATEFUL_SET);
         var opening = Breakpoints.before(Breakpoints.opening());
@@ -48,6 +45,7 @@ class CrashTest {
     }
 
     @Test
+    @Sharded
     void killed_between_gate_and_status_nothing_is_done_twice(Scene scene) {
         scene.create(GROUP, STATEFUL_SET);
         var opening = Breakpoints.before(Breakpoints.opening());
@@ -69,6 +67,7 @@ class CrashTest {
     }
 
     @Test
+    @Sharded
     void killed_before_it_could_record_the_evidence_the_next_finds_it_again(Scene scene) {
         var killed = scene.active(STATEFUL_SET);
         scene.node(1).crash();
@@ -86,6 +85,7 @@ class CrashTest {
     }
 
     @Test
+    @Sharded
     void a_killed_leader_is_succeeded_by_the_operator_that_waits(Scene scene) {
         scene.create(OperatorSetup.LEADER_ELECTION_RBAC, GROUP, STATEFUL_SET);
         var settings = OperatorSetup.environment(scene);
@@ -108,6 +108,7 @@ class CrashTest {
     }
 
     @Test
+    @Sharded
     void a_leader_that_is_paused_in_a_failover_for_longer_than_its_lease_comes_back_to_do_nothing(Scene scene)
             throws IOException {
         scene.create(OperatorSetup.LEADER_ELECTION_RBAC, GROUP, STATEFUL_SET);
@@ -143,6 +144,7 @@ class CrashTest {
     }
 
     @Test
+    @Sharded
     void two_operators_whose_clocks_are_an_hour_apart_agree(Scene scene) {
         scene.create(FencingSteps.JOB_TEMPLATE, FencingSteps.IPMI, GROUP, STATEFUL_SET);
         scene.operator();
@@ -169,7 +171,6 @@ class CrashTest {
     }
 
     @Test
-    @Tag(Tags.ALWAYS)
     void a_leader_that_is_told_to_end_does_and_gives_the_lead_back(Scene scene) {
         scene.create(OperatorSetup.LEADER_ELECTION_RBAC, GROUP, STATEFUL_SET);
         try (var leader = OperatorProcess.start(scene.plane(), Cluster.INSTALLED, OperatorSetup.environment(scene))) {
@@ -183,6 +184,7 @@ class CrashTest {
     }
 
     @Test
+    @Sharded
     void a_leader_that_has_lost_the_lead_stands_by_until_it_is_free_again(Scene scene) {
         scene.create(OperatorSetup.LEADER_ELECTION_RBAC, GROUP, STATEFUL_SET);
         try (var leader = OperatorProcess.start(scene.plane(), Cluster.INSTALLED, OperatorSetup.environment(scene))) {
@@ -201,6 +203,7 @@ class CrashTest {
     }
 
     @Test
+    @Sharded
     void a_leader_that_is_gone_is_followed_though_its_clock_was_an_hour_ahead(Scene scene) {
         scene.create(OperatorSetup.LEADER_ELECTION_RBAC, GROUP, STATEFUL_SET, """
                 apiVersion: coordination.k8s.io/v1

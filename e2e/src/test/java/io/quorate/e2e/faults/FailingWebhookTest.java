@@ -7,9 +7,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import org.junit.jupiter.api.Test;
 
 /** Tests groups whose pods are subject to a third-party admission webhook that is unreachable. */
@@ -62,7 +61,7 @@ class FailingWebhookTest {
 
     /** The ReplicaSet controller creates the pods, and retries as soon as the ReplicaSet changes. */
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void the_replica_set_of_a_deployment_is_annotated_to_retry_a_rejected_pod(Scene scene) {
         scene.active(DEPLOYMENT);
         installFailingWebhook(scene, "CREATE");
@@ -77,7 +76,7 @@ class FailingWebhookTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void the_status_stays_accurate_while_the_webhook_rejects_the_operators_write(Scene scene) {
         scene.active(STATEFUL_SET);
         scene.node(1).crash();

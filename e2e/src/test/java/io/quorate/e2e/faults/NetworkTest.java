@@ -6,19 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.fixture.Line;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.TestOperator;
 import io.quorate.e2e.fixture.Wire;
 import io.quorate.e2e.fixture.Wire.State;
-import io.quorate.sampling.Area;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What lies between the operator and its API server fails, while the nodes and the group are well. */
 @OnCluster
-@Sampled(affectedBy = {Area.CONTROL_LOOP, Area.API_ACCESS})
+@Sharded
 class NetworkTest {
 
     /** More than the group's grace period. */

@@ -4,14 +4,13 @@ import static io.quorate.e2e.fixture.Scene.GROUP;
 import static io.quorate.e2e.fixture.Scene.STATEFUL_SET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.BindingBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
-import io.fabric8.kubernetes.api.model.BindingBuilder;
+import io.quorate.e2e.fixture.Sharded;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +44,7 @@ class OtherToolsTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_pod_on_the_wrong_node_is_a_warning_and_is_not_retried_at_once(Scene scene) {
         scene.create(GROUP, STATEFUL_SET.replace("terminationGracePeriodSeconds: 5", "schedulerName: by-hand"));
         scene.operator();
@@ -85,7 +84,7 @@ class OtherToolsTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_pod_that_its_kubelet_rejected_before_the_workload_joined_is_ignored(Scene scene) {
         scene.create(Scene.DEPLOYMENT.replace(", quorate.io/group: db", "").replace("terminationGracePeriodSeconds: 5",
                 "nodeSelector: {kubernetes.io/hostname: $2}"));
@@ -103,7 +102,7 @@ class OtherToolsTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_cron_job_with_the_label_is_a_warning_and_as_a_resource_leaves_the_group_ready(Scene scene) {
         scene.active(STATEFUL_SET);
         scene.create(CRON_JOB.formatted(""));

@@ -10,10 +10,9 @@ import io.quorate.e2e.cluster.OperatorProcess;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnOwnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.TestOperator;
-import io.quorate.sampling.Area;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** The API server is away, or etcd behind it. */
 @OnOwnCluster
-@Sampled(affectedBy = {Area.CONTROL_LOOP, Area.API_ACCESS})
+@Sharded
 class OutageTest {
 
     /** Ten minutes where there is time. */

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import org.junit.jupiter.api.Test;
 
 /** Tests groups in a namespace with admission rules and APIs that belong to other tools. */
@@ -55,7 +54,7 @@ class ThirdPartyRulesTest {
             """;
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_group_starts_and_fails_over_where_pods_must_have_limits(Scene scene) {
         scene.create(CEILING);
         scene.awaitRejection("maximum memory", "run", "other", "--image=none", "--dry-run=server");
@@ -72,7 +71,7 @@ class ThirdPartyRulesTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_group_fails_over_although_a_newer_policy_rejects_updates_of_its_old_pod(Scene scene) {
         scene.active(Scene.STATEFUL_SET);
         scene.create(NEWER_POLICY.formatted(scene.pod().getMetadata().getUid()));
@@ -85,7 +84,7 @@ class ThirdPartyRulesTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_group_notices_a_lost_node_although_its_referenced_object_cannot_be_read(Scene scene) {
         scene.create(LICENCES);
         scene.kubectl("wait", "crd", "licences.$0.example.com", "--for=condition=Established");

@@ -9,10 +9,9 @@ import io.quorate.e2e.cluster.Installation;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnOwnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.kwok.KwokNode;
-import io.quorate.sampling.Area;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * their heartbeats.
  */
 @OnOwnCluster
-@Sampled(affectedBy = {Area.CONTROL_LOOP, Area.API_ACCESS})
+@Sharded
 class WholeClusterTest {
 
     private ControlPlane plane;

@@ -8,10 +8,9 @@ import io.quorate.api.v1alpha1.FencingMethodStatus;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.observe.node.Fences;
-import io.quorate.sampling.Area;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -66,7 +65,7 @@ class FencingMethodTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_job_that_ends_well_is_not_believed_while_that_boot_is_heard_of(Scene scene) {
         scene.create(FencingSteps.JOB_TEMPLATE, JOB);
         scene.active(STATEFUL_SET);
@@ -94,7 +93,7 @@ class FencingMethodTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void nothing_is_deleted_for_a_method_that_cannot_be_used_and_it_is_used_once_it_can(Scene scene) {
         scene.create(JOB,
                 FencingSteps.JOB_TEMPLATE.replace("[jobs], verbs: [get, create, delete]", "[jobs], verbs: [get]"));

@@ -12,14 +12,12 @@ import io.quorate.e2e.cluster.Nodes;
 import io.quorate.e2e.fixture.Cli;
 import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.TestOperator;
 import io.quorate.e2e.kwok.KwokNode;
 import io.quorate.observe.node.Fences;
 import io.quorate.observe.workload.SharedVolumes;
-import io.quorate.sampling.Area;
-import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -29,18 +27,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes are lost, and something real switches them off; or a person says that they are. */
 @OnCluster
-@Sampled(affectedBy = Area.OPERATOR)
 class FencingTest {
 
     @Test
-    @Tag(Tags.ALWAYS)
     void a_lost_node_is_switched_off_by_a_job_and_the_group_moves(Scene scene) {
         scene.create(FencingSteps.JOB_TEMPLATE,
                 FencingSteps.METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
@@ -65,6 +60,7 @@ class FencingTest {
 
     /** Kubernetes calls it Ready for some 40 s more. The scheduler would take the third one. */
     @Test
+    @Sharded
     void a_job_waits_for_no_node_that_is_lost_at_the_same_time(Scene scene) {
         scene.create(FencingSteps.JOB_TEMPLATE.replace("nodeSelector: {kubernetes.io/hostname: $2}", """
                 affinity:
@@ -86,6 +82,7 @@ class FencingTest {
     }
 
     @Test
+    @Sharded
     void a_fenced_node_is_out_of_service_until_it_has_booted_and_its_volumes_are_detached(Scene scene) {
         scene.create(FencingSteps.JOB_TEMPLATE, FencingSteps.METHOD.formatted("ipmi", 10,
                 "type: Job\n  job: {podTemplate: fence-ipmi}\n  outOfService: AfterFence"), """
@@ -118,6 +115,7 @@ class FencingTest {
 
     /** Nothing tells such a node from one that was never off. */
     @Test
+    @Sharded
     void a_fenced_node_that_goes_on_in_the_same_boot_serves_again_once_a_person_has_taken_its_taint_off(Scene scene) {
         scene.create(FencingSteps.JOB_TEMPLATE, FencingSteps.METHOD.formatted("ipmi", 10,
                 "type: Job\n  job: {podTemplate: fence-ipmi}\n  outOfService: AfterFence"));
@@ -145,6 +143,7 @@ class FencingTest {
 
     /** Which of them is the third is decided by who asks first. */
     @Test
+    @Sharded
     void of_three_nodes_that_are_lost_at_once_two_are_fenced_and_evidence_for_the_third_counts_at_once(Scene scene) {
         var zone = "topology.kubernetes.io/zone";
         scene.kubectl("label", "node", "$1", zone + "=$0");
@@ -190,6 +189,7 @@ class FencingTest {
     /** P2, P4: what a node's loss costs grows with the groups that ran there, and with nothing else. */
     @ParameterizedTest
     @ValueSource(ints = {1, 5, 20})
+    @Sharded
     void groups_on_a_lost_node_are_served_by_one_or_two_attempts(int groups, Scene scene) {
         scene.create(FencingSteps.JOB_TEMPLATE,
                 FencingSteps.METHOD.formatted("ipmi", 10, "type: Job\n  job: {podTemplate: fence-ipmi}"));
@@ -231,7 +231,6 @@ class FencingTest {
     }
 
     @Test
-    @Tag(Tags.ALWAYS)
     void when_nothing_can_fence_the_node_a_person_is_asked_and_believed(Scene scene) throws Exception {
         var remedy = failToFenceNode1(scene);
         var boot = scene.node(1).bootId();
@@ -246,6 +245,7 @@ class FencingTest {
     }
 
     @Test
+    @Sharded
     void a_confirmation_needs_the_right_boot_id_and_the_permission(Scene scene) throws Exception {
         failToFenceNode1(scene);
         var boot = scene.node(1).bootId();
@@ -269,7 +269,6 @@ class FencingTest {
     }
 
     @Test
-    @Tag(Tags.ALWAYS)
     void nobody_speaks_for_others_or_writes_results(Scene scene) {
         var fence = """
                 apiVersion: quorate.io/v1alpha1

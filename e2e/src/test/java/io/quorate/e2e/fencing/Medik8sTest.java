@@ -7,11 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.kwok.KwokNode;
 import io.quorate.observe.node.Fences;
-import io.quorate.sampling.Area;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -185,7 +184,7 @@ class Medik8sTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SelfNodeRemediation", "FenceAgentsRemediation"})
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void no_second_remediation_is_created_beside_that_of_node_health_check(Remediation kind, Scene scene) {
         kind.startGroup(scene, GROUP);
         scene.node(1).crash();
@@ -208,7 +207,7 @@ class Medik8sTest {
 
     /** On bare metal, the replacement machine may have the same name. */
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_deleted_machine_counts_as_fenced_even_if_its_replacement_has_the_same_name(Scene scene) {
         var kind = Remediation.MachineDeletionRemediation;
         kind.trigger(scene);

@@ -12,11 +12,10 @@ import io.quorate.api.v1alpha1.OwnerStatus.Vote;
 import io.quorate.e2e.fixture.Breakpoints;
 import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.TestOperator;
 import io.quorate.e2e.kwok.KwokNode;
-import io.quorate.sampling.Area;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -28,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ways in which a node is lost and comes back, and what people do about it meanwhile. */
 @OnCluster
-@Sampled(affectedBy = Area.OPERATOR)
+@Sharded
 class NodeLossTest {
 
     @Test

@@ -7,11 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.RemediationSteps;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.kwok.KwokNode;
 import io.quorate.observe.node.Fences;
-import io.quorate.sampling.Area;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class RemediationTest {
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void when_its_job_fails_another_operators_remediation_is_asked_for_and_taken_back_when_the_node_is_back(
             Scene scene) {
         scene.create(FencingSteps.JOB_TEMPLATE, FencingSteps.IPMI.replace("order: 10", "order: 5"));
@@ -44,7 +43,7 @@ class RemediationTest {
 
     /** So does Self Node Remediation: Kubernetes is to delete the pods for the taint, and Quorate holds one of them. */
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_remediation_that_waits_until_no_deleted_pod_is_left_on_the_node_comes_to_its_end(Scene scene) {
         RemediationSteps.createMethod(scene, "Never");
         scene.create(GROUP + "  fencing: {evidence: [NodeFenced]}", STATEFUL_SET);
@@ -88,7 +87,7 @@ class RemediationTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void what_was_deleted_after_a_remediation_needs_another_one(Scene scene) {
         RemediationSteps.createMethod(scene, "Never");
         var paused = List.of("web", "cache");

@@ -5,9 +5,8 @@ import static io.quorate.e2e.fixture.Scene.STATEFUL_SET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.TestOperator;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ReplacedNodeTest {
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_group_that_accepts_node_deleted_continues_although_the_name_was_never_seen_missing(Scene scene) {
         scene.create(GROUP + "  fencing: {evidence: [NodeDeleted], stopTimeout: 0s}\n", STATEFUL_SET);
         var operator = scene.operator();
@@ -33,7 +32,7 @@ class ReplacedNodeTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void the_commands_in_the_message_settle_a_replaced_machine(Scene scene) {
         var operator = scene.active(STATEFUL_SET);
         var oldBoot = scene.node(1).bootId();
@@ -50,7 +49,7 @@ class ReplacedNodeTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_new_operator_keeps_reporting_a_lost_node_and_takes_the_confirmation(Scene scene) {
         var operator = scene.active(STATEFUL_SET);
         scene.node(1).crash();

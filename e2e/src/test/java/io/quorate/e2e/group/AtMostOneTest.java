@@ -10,9 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.e2e.fixture.Breakpoints;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -97,7 +96,7 @@ class AtMostOneTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a5_an_operator_killed_between_evidence_and_finalizer_is_finished_by_the_next(Scene scene) {
         var killed = scene.active(STATEFUL_SET);
         var letGo = Breakpoints.before(Breakpoints.lettingGo());
@@ -161,7 +160,7 @@ class AtMostOneTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void b2_a_pod_that_was_never_bound_is_settled_by_its_deletion(Scene scene) {
         // What only the scheduler knows: the operator itself would pass over an owner whose labels do not fit.
         scene.create(GROUP, STATEFUL_SET.replace("containers:", """
@@ -181,7 +180,7 @@ class AtMostOneTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void b3_the_name_of_a_stateful_sets_pod_is_free_again_after_evidence(Scene scene) {
         scene.active(STATEFUL_SET);
         var first = scene.pod().getMetadata().getUid();
@@ -251,7 +250,7 @@ class AtMostOneTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void two_operators_at_once_move_a_group_once(Scene scene) {
         scene.active(DEPLOYMENT);
         scene.operator();

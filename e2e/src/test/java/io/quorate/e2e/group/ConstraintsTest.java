@@ -6,9 +6,8 @@ import static io.quorate.e2e.fixture.Scene.as;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import org.junit.jupiter.api.Test;
 
 /** Groups that ask something of each other, on a real API server. */
@@ -47,7 +46,7 @@ class ConstraintsTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void of_two_that_must_part_the_one_of_lower_priority_leaves(Scene scene) {
         scene.create(group("db", ""), workload("db"), group("ledger", ""), workload("ledger"));
         scene.operator();
@@ -79,7 +78,7 @@ class ConstraintsTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void what_is_only_preferred_gives_way(Scene scene) {
         scene.create(group("ledger", ""), workload("ledger"));
         scene.operator();
@@ -109,7 +108,7 @@ class ConstraintsTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void groups_that_wait_for_each_other_are_told_so(Scene scene) {
         scene.create(group("db", "startAfter: [{group: ledger}]"), workload("db"),
                 group("ledger", "startAfter: [{group: db}]"), workload("ledger"));

@@ -7,10 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.process.CommandFailed;
-import io.quorate.sampling.Area;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,7 +20,7 @@ class DrainTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"maxUnavailable: 0", "minAvailable: 1"})
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_budget_that_allows_no_disruption_keeps_the_group_where_it_is(String budget, Scene scene) {
         scene.create(GROUP, STATEFUL_SET, """
                 apiVersion: policy/v1
@@ -67,7 +66,7 @@ class DrainTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void what_stops_slowly_is_waited_for(Scene scene) {
         scene.active(
                 DEPLOYMENT.replace("quorate.io/group: db", "quorate.io/group: db, kwok.quorate.io/slow-stop: 'true'"));

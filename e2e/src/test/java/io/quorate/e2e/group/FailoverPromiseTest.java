@@ -4,9 +4,8 @@ import static io.quorate.e2e.fixture.Scene.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -29,7 +28,7 @@ class FailoverPromiseTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void every_group_that_is_ready_to_fail_over_starts_on_its_next_node(long seed, Scene scene) {
         var random = new Random(seed);
         var groups = IntStream.range(0, GROUPS).mapToObj(i -> "g" + i).toList();

@@ -9,24 +9,19 @@ import io.quorate.e2e.fixture.ApiVersion;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.SampleWorkloads;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.TestOperator;
-import io.quorate.sampling.Area;
-import io.quorate.sampling.Tags;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How a workload comes under a group, and leaves it. */
 @OnCluster
-@Sampled(affectedBy = Area.OPERATOR)
 class GroupLifeTest {
 
     @Test
-    @Tag(Tags.ALWAYS)
     void a_database_that_runs_already_is_adopted_without_a_restart(Scene scene) {
         scene.create(SampleWorkloads.UNGROUPED_STATEFUL_SET);
         scene.until("it runs", s -> Scene.ready(s.pod()));
@@ -49,6 +44,7 @@ class GroupLifeTest {
     }
 
     @Test
+    @Sharded
     void a_pod_is_adopted_only_once_no_partition_keeps_the_template_without_the_label(Scene scene) {
         scene.create(SampleWorkloads.UNGROUPED_STATEFUL_SET.replace("type: OnDelete", "rollingUpdate: {partition: 1}"),
                 GROUP);
@@ -67,6 +63,7 @@ class GroupLifeTest {
     }
 
     @Test
+    @Sharded
     void the_pod_of_a_paused_deployment_is_not_adopted(Scene scene) {
         scene.create(Scene.DEPLOYMENT.replace(", quorate.io/group: db}", "}").replace("containers:",
                 "nodeSelector: {kubernetes.io/hostname: $2}\n      containers:"), GROUP);
@@ -83,7 +80,6 @@ class GroupLifeTest {
     }
 
     @Test
-    @Tag(Tags.ALWAYS)
     void a_database_comes_into_a_group_and_out_again_without_a_restart(Scene scene) {
         scene.create(SampleWorkloads.UNGROUPED_STATEFUL_SET, GROUP);
         scene.operator();
@@ -104,6 +100,7 @@ class GroupLifeTest {
     }
 
     @Test
+    @Sharded
     void a_database_that_runs_where_the_group_may_not_is_reported_and_left_alone(Scene scene) {
         scene.create(SampleWorkloads.UNGROUPED_STATEFUL_SET.replace("$2", "$3"), GROUP.replace(", $3", ""));
         scene.until("it runs", s -> Scene.ready(s.pod()));
@@ -118,7 +115,6 @@ class GroupLifeTest {
     }
 
     @Test
-    @Tag(Tags.ALWAYS)
     void b4_what_runs_goes_on_when_its_group_is_deleted(Scene scene) {
         scene.active(STATEFUL_SET);
         var uid = scene.pod().getMetadata().getUid();
@@ -136,6 +132,7 @@ class GroupLifeTest {
     }
 
     @Test
+    @Sharded
     void a_deleted_group_keeps_the_finalizer_of_somebody_else(Scene scene) {
         scene.active(STATEFUL_SET);
         scene.kubectl("patch", "rg", "db", "--type=json", "-p",
@@ -150,6 +147,7 @@ class GroupLifeTest {
     }
 
     @Test
+    @Sharded
     void an_instance_in_doubt_holds_the_deletion_of_its_group(Scene scene) {
         scene.active(STATEFUL_SET);
         scene.node(1).crash();
@@ -167,6 +165,7 @@ class GroupLifeTest {
     }
 
     @Test
+    @Sharded
     void b10_a_namespace_that_is_deleted_takes_a_group_that_runs_with_it(Scene scene) {
         scene.create(GROUP, STATEFUL_SET);
         scene.operator(TestOperator.installed(scene.namespace(), Optional.empty()));
@@ -179,6 +178,7 @@ class GroupLifeTest {
     }
 
     @Test
+    @Sharded
     void b10_a_namespace_that_is_deleted_stays_while_an_instance_is_in_doubt(Scene scene) {
         scene.create(GROUP, STATEFUL_SET);
         scene.operator(TestOperator.installed(scene.namespace(), Optional.empty()));
@@ -214,7 +214,6 @@ class GroupLifeTest {
     }
 
     @Test
-    @Tag(Tags.ALWAYS)
     void an_owner_taken_out_of_the_list_is_left_in_order(Scene scene) {
         scene.active(STATEFUL_SET);
 
@@ -225,6 +224,7 @@ class GroupLifeTest {
     }
 
     @Test
+    @Sharded
     void a7_a_group_deleted_and_made_anew_goes_on_with_what_runs(Scene scene) {
         scene.active(STATEFUL_SET);
         scene.kubectl("cordon", "$1");

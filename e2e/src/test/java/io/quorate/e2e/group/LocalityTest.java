@@ -5,10 +5,9 @@ import static io.quorate.e2e.fixture.Scene.STATEFUL_SET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.fixture.OnOwnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.TestOperator;
-import io.quorate.sampling.Area;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * tests there would be more to count: a person's word about any node is answered by every operator.
  */
 @OnOwnCluster
-@Sampled(affectedBy = {Area.CONTROL_LOOP, Area.API_ACCESS})
+@Sharded
 class LocalityTest {
 
     @Test

@@ -7,10 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.v1alpha1.HistoryEntry;
 import io.quorate.api.v1alpha1.OwnerStatus;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.kwok.KwokNode;
-import io.quorate.sampling.Area;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -66,7 +65,7 @@ class NodePoolTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void the_instance_restarts_only_when_its_node_is_drained_in_three_generations_of_a_pool(boolean blueGreen,
             Scene scene) {
         start(scene, STATEFUL_SET);
@@ -108,7 +107,7 @@ class NodePoolTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void the_owners_are_spread_until_a_zonal_volume_needs_them_in_its_zone(Scene scene) {
         scene.kubectl("label", "node", "$1", "$2", "$3", ZONE + "=a");
         var otherZones = Stream.of("b", "c").map(zone -> scene.addNode(Map.of(ZONE, zone)).name()).toList();
@@ -146,7 +145,7 @@ class NodePoolTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_group_resumes_in_a_pool_that_was_deleted_and_created_again(Scene scene) {
         scene.create(POOL_GROUP + "  fencing: {evidence: [NodeDeleted], stopTimeout: 0s}\n", STATEFUL_SET);
         scene.operator();
@@ -171,7 +170,7 @@ class NodePoolTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_node_that_an_autoscaler_has_tainted_is_left_as_if_it_were_cordoned(Scene scene) {
         scene.active(Scene.STATEFUL_SET);
 

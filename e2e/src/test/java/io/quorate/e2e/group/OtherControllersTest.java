@@ -4,10 +4,9 @@ import static io.quorate.e2e.fixture.Scene.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.process.ChildProcess;
-import io.quorate.sampling.Area;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +66,7 @@ class OtherControllersTest {
 
     /** The test plays KubeVirt: it replaces an instance whose pod is gone with a new object of the same name. */
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_virtual_machine_fails_over_and_the_target_of_a_live_migration_waits(Scene scene) {
         scene.create(MACHINE_KIND, UNFENCED);
         scene.kubectl("wait", "crd/virtualmachineinstances.kubevirt.io", "--for=condition=Established");

@@ -8,9 +8,8 @@ import io.quorate.api.v1alpha1.OwnerStatus;
 import io.quorate.e2e.cluster.Groups;
 import io.quorate.e2e.fixture.Breakpoints;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -86,7 +85,7 @@ class PlacementTest {
 
     /** The scheduler has noted the node in the claim, and whoever makes volumes has made none there. */
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_claim_that_was_promised_to_a_lost_node_is_freed_by_the_command_that_the_group_names(Scene scene) {
         scene.create("""
                 apiVersion: storage.k8s.io/v1

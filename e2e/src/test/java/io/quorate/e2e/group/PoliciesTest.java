@@ -7,9 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.v1alpha1.QuorumRule;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -212,7 +211,7 @@ class PoliciesTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void what_is_declared_anew_holds_from_then_on_and_disturbs_nothing(Scene scene) {
         scene.active(STATEFUL_SET);
         var first = scene.pod().getMetadata().getUid();

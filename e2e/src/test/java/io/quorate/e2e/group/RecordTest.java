@@ -7,9 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +21,7 @@ class RecordTest {
     @ParameterizedTest(name = "{0}={1}")
     @CsvSource(delimiter = '|', value = {"epoch | many", "claim | {", "instances | [{\"podUID\":null}]",
             "groupUID | another", "schema | 2"})
-    @Sampled(affectedBy = Area.RECORDS)
+    @Sharded
     void a_record_made_nonsense_stops_every_decision_until_it_is_put_right(String key, String value, Scene scene) {
         scene.active(STATEFUL_SET);
         var before = scene.record().getData().get(key);
@@ -41,7 +40,7 @@ class RecordTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.RECORDS)
+    @Sharded
     void a_node_record_made_nonsense_is_named_and_nothing_moves_until_it_is_put_right(Scene scene) {
         scene.active(STATEFUL_SET);
         var name = "node-" + scene.node(2).name();

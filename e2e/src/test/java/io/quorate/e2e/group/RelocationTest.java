@@ -7,9 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -48,7 +47,7 @@ class RelocationTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void when_its_time_is_over_a_stay_is_complete(Scene scene) {
         scene.active(STATEFUL_SET);
 
@@ -75,7 +74,7 @@ class RelocationTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void what_cannot_be_is_refused_or_waits_and_says_why(Scene scene) {
         scene.active(STATEFUL_SET);
         scene.kubectl("cordon", "$2");
@@ -103,7 +102,7 @@ class RelocationTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_request_for_a_group_that_does_not_exist_waits_for_it(Scene scene) {
         scene.operator();
         ask(scene, "early", "to: $3", 3600);

@@ -10,10 +10,9 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.SampleWorkloads;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.kwok.KwokNode;
-import io.quorate.sampling.Area;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -105,7 +104,7 @@ class ResourcesTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void an_object_that_is_missing_or_may_not_be_read_is_named(Scene scene) {
         scene.create(GROUP + """
                   resources:
@@ -146,7 +145,7 @@ class ResourcesTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_label_corrected_in_the_template_counts_for_the_pod_that_waits(Scene scene) {
         scene.create(GROUP, DATABASE);
         scene.operator();
@@ -183,7 +182,7 @@ class ResourcesTest {
 
     /** It is deleted as soon as it has ended, well or not. */
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void what_comes_after_a_job_starts_only_if_that_had_succeeded_before_it_went(Scene scene) {
         var job = of("schema", SampleWorkloads.JOB).replace("podReplacementPolicy: Failed",
                 "ttlSecondsAfterFinished: 0");

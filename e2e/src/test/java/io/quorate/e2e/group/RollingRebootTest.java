@@ -5,14 +5,13 @@ import static io.quorate.e2e.fixture.Scene.STATEFUL_SET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import org.junit.jupiter.api.Test;
 
 /** A new kernel for every node: each is drained and booted, one after the other. */
 @OnCluster
-@Sampled(affectedBy = Area.OPERATOR)
+@Sharded
 class RollingRebootTest {
 
     @Test

@@ -6,9 +6,8 @@ import static io.quorate.e2e.group.PlacementTest.asking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import org.junit.jupiter.api.Test;
 
 /** Three groups on three nodes that they share, with room for two of them. */
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class RoomForTwoTest {
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void the_third_waits_says_why_and_starts_when_room_returns(Scene scene) {
         scene.fill(3, "7");
         group(scene, "db", 0);
@@ -39,7 +38,7 @@ class RoomForTwoTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void when_a_node_is_lost_the_lower_one_of_its_groups_waits_until_it_is_back(Scene scene) {
         scene.fill(2, "4");
         scene.fill(3, "7");

@@ -7,10 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.SampleWorkloads;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.kwok.KwokNode;
-import io.quorate.sampling.Area;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,7 +67,7 @@ class WorkloadsTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_workload_that_is_scaled_down_is_told_from_one_that_is_missing(Scene scene) {
         scene.active(Scene.STATEFUL_SET);
 
@@ -83,7 +82,7 @@ class WorkloadsTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_cron_job_with_the_same_label_waits_until_it_is_a_part_of_its_own(Scene scene) {
         scene.active(DEPLOYMENT);
         scene.create(CRON);
@@ -107,7 +106,7 @@ class WorkloadsTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_job_that_comes_together_with_a_deployment_waits_beside_it(Scene scene) {
         scene.create(DEPLOYMENT, SampleWorkloads.JOB.replace("name: db}", "name: hook}"));
         scene.until("both wait", s -> s.pods().size() == 2 && s.pods().stream().allMatch(Scene::gated));
@@ -122,7 +121,7 @@ class WorkloadsTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void scaled_to_two_and_back_a_stateful_set_runs_the_pod_that_it_keeps(Scene scene) {
         scene.active(Scene.STATEFUL_SET);
         scene.kubectl("scale", "statefulset", "db", "--replicas=2");
@@ -138,7 +137,7 @@ class WorkloadsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"StatefulSet", "Job"})
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_first_pod_that_is_refused_is_told_of_and_comes_once_that_is_mended(String kind, Scene scene) {
         scene.create("""
                 apiVersion: v1
@@ -159,7 +158,7 @@ class WorkloadsTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void what_is_not_to_run_yet_says_so(Scene scene) {
         scene.create(GROUP, DEPLOYMENT.replace("strategy:", "replicas: 0\n  strategy:"));
         scene.operator();
@@ -191,7 +190,7 @@ class WorkloadsTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_deployment_that_adds_no_second_pod_may_update_its_only_one_in_turn(Scene scene) {
         scene.active(DEPLOYMENT
                 .replace("type: Recreate", "type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}")
@@ -211,7 +210,7 @@ class WorkloadsTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_deployment_that_gets_the_label_later_starts_nothing_beside_what_runs(Scene scene) {
         scene.create(GROUP, DEPLOYMENT.replace("Recreate", "RollingUpdate").replace(", quorate.io/group: db}",
                 ", kwok.quorate.io/slow-stop: 'true'}").replace("containers:",

@@ -8,14 +8,13 @@ import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.OnOwnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import org.junit.jupiter.api.Test;
 
 /** OpenShift opens only the ports 9000 to 9999 between nodes, but running agents must keep their port. */
 @OnOwnCluster
-@Sampled(affectedBy = Area.CHART)
+@Sharded
 class AgentPortTest {
 
     /** Helm ignores {@code --api-versions} when it queries a cluster, so the cluster must serve the API. */

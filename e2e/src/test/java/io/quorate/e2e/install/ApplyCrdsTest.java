@@ -8,9 +8,8 @@ import io.quorate.e2e.fixture.ApiVersion;
 import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.HelmHook;
 import io.quorate.e2e.fixture.OnOwnCluster;
-import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.process.CommandFailed;
-import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.stream.Collectors;
@@ -54,7 +53,7 @@ class ApplyCrdsTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.CLI)
+    @Sharded
     void a_newer_crd_is_left_unchanged(ControlPlane plane) {
         patchCrd(plane, "{\"op\":\"add\",\"path\":\"" + FIELD + "later\",\"value\":{\"type\":\"string\"}}");
         var newer = plane.kubectl("get", "crd", GROUPS, "-o", "yaml");
@@ -66,7 +65,7 @@ class ApplyCrdsTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.CLI)
+    @Sharded
     void a_diverged_crd_is_rejected_before_any_crd_is_changed(ControlPlane plane) {
         patchCrd(plane, "{\"op\":\"move\",\"from\":\"" + FIELD + "priority\",\"path\":\"" + FIELD + "weight\"}");
         var before = plane.kubectl("get", "crds", "-o", "yaml");

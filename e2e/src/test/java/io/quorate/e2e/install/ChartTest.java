@@ -26,10 +26,9 @@ import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.process.CommandFailed;
 import io.quorate.observe.workload.SharedVolumes;
-import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +110,7 @@ class ChartTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({"GKE, -gke.1134000, v1, 65532", "k3s, +k3s1, v1, 65532", "kind or MicroK8s or Talos, '', v1, 65532",
             "OpenShift, '', security.openshift.io/v1, "})
-    @Sampled(affectedBy = Area.CHART)
+    @Sharded
     void it_runs_as_the_user_that_the_platform_permits(String platform, String suffix, String api, Long user,
             ControlPlane plane) throws IOException {
         var made = HelmChart.dryRun(plane, "--kube-version", HelmChart.kubeVersion(plane) + suffix, "--api-versions",
@@ -133,7 +132,7 @@ class ChartTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.CHART)
+    @Sharded
     void agents_look_for_the_kubelet_where_the_platform_has_it(ControlPlane plane) throws IOException {
         looksIn("/var/lib/kubelet", HelmChart.dryRun(plane));
         looksIn("/data/kubelet", HelmChart.dryRun(plane, "--set", "agent.kubeletFolder=/data/kubelet"));

@@ -7,9 +7,8 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.process.Command;
-import io.quorate.sampling.Area;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +41,7 @@ class ManifestsTest {
 
     @Test
     @DisabledIfSystemProperty(named = "quorate.kubernetes", matches = "1\\.3[0-5]", disabledReason = "they are for 1.36 and newer")
-    @Sampled(affectedBy = Area.CHART)
+    @Sharded
     void the_manifests_install_from_a_git_repository_with_a_custom_image(ControlPlane plane, @TempDir Path dir)
             throws IOException {
         var repository = Files.createDirectories(dir.resolve("repository/manifests"));

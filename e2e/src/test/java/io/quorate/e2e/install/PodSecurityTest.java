@@ -7,10 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.fixture.Cluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.kwok.KwokNode;
-import io.quorate.sampling.Area;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the chart's defaults on a cluster that restricts pods in all namespaces, like Talos, and requires a quota for
  * critical pods, like GKE.
  */
-@Sampled(affectedBy = Area.CHART)
+@Sharded
 class PodSecurityTest {
 
     private static final String AGENTS_OMITTED = "The node agents are NOT installed: ";

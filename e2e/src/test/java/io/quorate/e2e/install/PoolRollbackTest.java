@@ -6,10 +6,9 @@ import io.quorate.e2e.cluster.OperatorProcess;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.OnOwnCluster;
 import io.quorate.e2e.fixture.ReleasedOperator;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.TestOperator;
-import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Rolls the operator back to the release with agents, which does not know {@code spec.owners}. */
 @OnOwnCluster
-@Sampled(affectedBy = Area.RECORDS)
+@Sharded
 class PoolRollbackTest {
     @Test
     void the_released_operator_leaves_a_group_with_owners_alone(Scene scene, @TempDir Path dir) throws IOException {

@@ -13,8 +13,8 @@ import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.OnOwnCluster;
 import io.quorate.e2e.fixture.Right;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.TestOperator;
-import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -25,12 +25,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator whose namespace is the release's own, with all that it does: the chart grants that and no more. */
 @OnOwnCluster
-@Tag(Tags.EXTENDED)
+@Sharded
 class RightsTest {
 
     /** By whom they are asked for instead. */

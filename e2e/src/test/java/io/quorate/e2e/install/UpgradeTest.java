@@ -15,8 +15,8 @@ import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.HelmHook;
 import io.quorate.e2e.fixture.ReleasedOperator;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.kwok.KwokNode;
-import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Upgrades the release without agents to this version with Helm while its groups run, and rolls it back. Local processes replace the
  * operator's pods. {@code AgentUpgradeTest} covers the release with agents.
  */
-@Tag(Tags.EXTENDED)
+@Sharded
 class UpgradeTest {
 
     private static final String CHART = Path.of("../charts/quorate").toAbsolutePath().toString();

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.quorate.e2e.cluster.Groups;
 import io.quorate.e2e.fixture.Cluster;
-import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.RealCluster;
 import io.quorate.e2e.realnode.RealNode;
-import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Measures the memory, CPU time and API writes of idle agents while ten groups run on one node. */
 @OnRealNodes
-@Sampled(affectedBy = Area.AGENT)
+@Sharded
 class AgentCostTest {
 
     private static final int GROUPS = 10;

@@ -3,13 +3,11 @@ package io.quorate.e2e.realnodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.e2e.fixture.Cluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.realnode.AgentClusters;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.Story;
 import io.quorate.e2e.realnode.RealNode;
-import io.quorate.sampling.Area;
 import io.quorate.sampling.Tags;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Execution(ExecutionMode.CONCURRENT)
 @OnRealNodes
 @Tag(Tags.AGENT_FAULTS)
-@Sampled(affectedBy = Area.AGENT)
+@Tag(Tags.CI)
 class AgentFaultsTest {
 
     private static final String AGENT = "io.quorate.agent.Main";

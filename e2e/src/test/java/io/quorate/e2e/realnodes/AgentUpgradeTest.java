@@ -8,14 +8,13 @@ import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.Prebuild;
 import io.quorate.e2e.fixture.ReleasedOperator;
-import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.realnode.AgentsService;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.RealCluster;
 import io.quorate.e2e.fixture.realnode.Story;
 import io.quorate.e2e.process.Command;
 import io.quorate.e2e.realnode.OperatorImage;
-import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +33,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("a new agent must take over within seconds, which fails while another cluster boots")
 @OnRealNodes
 @Tag(Prebuild.RELEASED_IMAGE)
-@Sampled(affectedBy = {Area.AGENT, Area.RECORDS})
+@Sharded
 class AgentUpgradeTest {
 
     private static final String CHART = "../charts/quorate";

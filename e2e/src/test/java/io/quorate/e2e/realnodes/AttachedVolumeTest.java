@@ -2,11 +2,10 @@ package io.quorate.e2e.realnodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.TestStorage;
-import io.quorate.sampling.Area;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Fails a group over whose volume must first be detached from the lost node. No fencing method exists. */
 @OnRealNodes
-@Sampled(affectedBy = Area.REAL_NODES)
+@Sharded
 class AttachedVolumeTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -8,17 +8,19 @@ import io.quorate.e2e.bench.DatabaseCluster;
 import io.quorate.e2e.bench.Failure;
 import io.quorate.e2e.binaries.Binaries;
 import io.quorate.e2e.fixture.HelmChart;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.process.Unmet;
 import io.quorate.e2e.realnode.OperatorImage;
-import io.quorate.sampling.Area;
-import io.quorate.sampling.Sampler;
+import io.quorate.sampling.Shard;
+import io.quorate.sampling.Tags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -28,7 +30,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Plays the failures of {@code e2e/bench outage}. The benchmark measures their duration, and this test only their outcome. */
 @Isolated
 @OnRealNodes
-@Sampled(affectedBy = Area.REAL_NODES)
 class DatabaseTest {
 
     private static final Duration API_SERVER_OUTAGE = Duration.ofMinutes(Boolean.getBoolean("quorate.full") ? 10 : 1);
@@ -44,19 +45,30 @@ class DatabaseTest {
         }
     }
 
-    /** Each failure takes a few minutes, so a build plays only a sample of them. */
-    static List<Failure> failures() {
-        return new Sampler<Failure>(DatabaseTest.class, Failure::name, (_, _) -> true, 1)
-                .from(List.of(Failure.values()));
+    @Test
+    @Tag(Tags.CI)
+    void no_acknowledged_row_is_lost_in_a_power_cut(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
+        play(Failure.POWER_OFF, dir);
     }
 
-    @ParameterizedTest
-    @MethodSource("failures")
+    static List<Failure> otherFailures() {
+        return Shard.select("PostgreSQL failures",
+                Stream.of(Failure.values()).filter(failure -> failure != Failure.POWER_OFF).toList());
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("otherFailures")
+    @Tag(Tags.SHARDED)
     void no_acknowledged_row_is_lost_and_no_person_is_needed(Failure failure,
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
+        play(failure, dir);
+    }
+
+    private static void play(Failure failure, Path dir) {
         try (var cluster = new DatabaseCluster(dir, Binaries.ready(System.out::println),
                 Path.of(HelmChart.DIRECTORY))) {
-            assertThat(cluster.play(failure, DatabaseCluster.CALM, API_SERVER_OUTAGE).problems()).isEmpty();
+            assertThat(cluster.play(failure, DatabaseCluster.CALM, API_SERVER_OUTAGE).problems())
+                    .as(failure.description()).isEmpty();
         }
     }
 }

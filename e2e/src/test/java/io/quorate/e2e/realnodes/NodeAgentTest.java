@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.e2e.cluster.AdmissionPolicies;
 import io.quorate.e2e.fixture.Cluster;
-import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.Story;
 import io.quorate.e2e.process.CommandFailed;
 import io.quorate.e2e.realnode.Writes;
-import io.quorate.sampling.Area;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * node.
  */
 @OnRealNodes
-@Sampled(affectedBy = {Area.AGENT, Area.TLS})
+@Sharded
 class NodeAgentTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

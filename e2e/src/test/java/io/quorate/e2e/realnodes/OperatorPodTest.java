@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.demo.ThreeRealNodes;
 import io.quorate.e2e.fixture.Cluster;
-import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.realnode.AgentsService;
 import io.quorate.e2e.fixture.realnode.CsiFlood;
 import io.quorate.e2e.fixture.realnode.Flood;
@@ -17,7 +17,7 @@ import io.quorate.e2e.fixture.realnode.Story;
 import io.quorate.e2e.process.CommandFailed;
 import io.quorate.e2e.realnode.OperatorImage;
 import io.quorate.e2e.realnode.RealNode;
-import io.quorate.sampling.Area;
+import io.quorate.sampling.Tags;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +40,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Isolated
 @OnRealNodes
-@Sampled(affectedBy = Area.IMAGE)
 class OperatorPodTest {
 
     @BeforeAll
@@ -49,6 +49,7 @@ class OperatorPodTest {
     }
 
     @Test
+    @Sharded
     void the_operator_runs_as_two_restricted_pods_and_fails_a_group_over(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
 
@@ -88,6 +89,7 @@ class OperatorPodTest {
      */
     @ParameterizedTest(name = "agent.hold: {0}, the leading operator is lost: {1}")
     @CsvSource({"6s, true, 30", "3s, false, 16"})
+    @Tag(Tags.CI)
     void a_group_fails_over_from_a_dead_node_in_time_without_fencing(String hold, boolean leaderIsLost,
             int limitSeconds,
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
@@ -121,6 +123,7 @@ class OperatorPodTest {
     }
 
     @Test
+    @Sharded
     void helm_test_reports_an_agent_that_cannot_be_reached(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) {
         try (var cluster = RealCluster.plain(dir.resolve("plane")); var _ = new AgentsService(cluster)) {
             cluster.load(programs -> OperatorImage.build(programs, dir));
@@ -140,6 +143,7 @@ class OperatorPodTest {
 
     /** The next pod needs the webhook, the operator needs the agents' reports, and the next node needs its CSI socket. */
     @Test
+    @Sharded
     void a_group_fails_over_while_the_leader_and_the_next_agent_are_flooded(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir)
             throws Exception {

@@ -2,11 +2,10 @@ package io.quorate.e2e.realnodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.RealCluster;
 import io.quorate.e2e.fixture.realnode.Story;
-import io.quorate.sampling.Area;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Replaces the owners of a group that runs by its agents' votes, on five real nodes without a fencing method. */
 @Isolated("five nodes need the whole machine")
 @OnRealNodes
-@Sampled(affectedBy = Area.AGENT)
+@Sharded
 class PoolWithAgentsTest {
     private static final String OWNERS = "jsonpath={.status.owners[*].node}";
 

@@ -2,6 +2,7 @@ package io.quorate.e2e.realnodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.RealCluster;
 import io.quorate.e2e.fixture.realnode.Story;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** The patent's second scenario on real nodes with agents: all nodes lose power, and two return. */
 @Isolated
 @OnRealNodes
+@Sharded
 @EnabledIfSystemProperty(named = "quorate.full", matches = "true")
 class PowerCutTest {
 

@@ -2,12 +2,11 @@ package io.quorate.e2e.realnodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.RealCluster;
 import io.quorate.e2e.fixture.realnode.Story;
 import io.quorate.e2e.realnode.Writes;
-import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Faults of real kubelets, of containerd, of machines and of the network between them; processes really run. */
 @OnRealNodes
-@Sampled(affectedBy = {Area.REAL_NODES, Area.STOP_EVIDENCE})
+@Sharded
 class RealNodesTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -2,10 +2,9 @@ package io.quorate.e2e.realnodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
-import io.quorate.sampling.Area;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and prevent an overlap.
  */
 @OnRealNodes
-@Sampled(affectedBy = {Area.AGENT, Area.RECORDS})
+@Sharded
 class RestoredBackupTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.quorate.e2e.fixture.Cluster;
-import io.quorate.e2e.fixture.Sampled;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.Story;
 import io.quorate.e2e.process.Unmet;
 import io.quorate.e2e.realnode.VirtualMachine;
 import io.quorate.e2e.realnode.VirtualNode;
-import io.quorate.sampling.Area;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Tests the agent on a virtual machine with systemd, its cgroup driver and cgroup v2. The clock is an hour ahead and runs 1 % slow. */
 @Isolated
 @OnRealNodes
-@Sampled(affectedBy = {Area.FREEZER, Area.VIRTUAL_MACHINE})
+@Sharded
 class VirtualMachineTest {
 
     /** systemd 252.4 to 255 thaws a pod's slice when it stops one of the containers. Prints the freezer state of the writer. */

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.e2e.binaries.Binaries;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.fixture.Cluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * instances of a group run, and in the end all groups do. The report is in {@code target/soak-SEED.txt}.
  */
 @Isolated("several operator processes must start and keep a leader, which fails beside other tests on two cores")
-@Sampled(affectedBy = {Area.SOAK, Area.CONTROL_LOOP})
+@Sharded
 class SoakTest {
 
     private static final Duration LASTS = Duration.ofMinutes(Integer.getInteger("soak.minutes", 1));

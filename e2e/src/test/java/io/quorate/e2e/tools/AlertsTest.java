@@ -14,10 +14,9 @@ import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.OperatorSetup;
 import io.quorate.e2e.fixture.Prebuild;
 import io.quorate.e2e.fixture.Prometheus;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.process.Ports;
-import io.quorate.sampling.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +57,7 @@ class AlertsTest {
     }
 
     @Test
-    @Sampled(affectedBy = {Area.CHART, Area.CONTROL_LOOP})
+    @Sharded
     void a_lost_node_that_cannot_be_fenced_fires_the_stalled_alert(Scene scene, @TempDir Path dir) throws IOException {
         var port = Ports.choose().api();
         try (var proxy = new Line(scene.plane());
@@ -81,7 +80,7 @@ class AlertsTest {
     }
 
     @Test
-    @Sampled(affectedBy = {Area.CHART, Area.CONTROL_LOOP})
+    @Sharded
     void an_operator_that_cannot_reach_the_api_server_fires_alerts(Scene scene, @TempDir Path dir)
             throws IOException {
         var port = Ports.choose().api();

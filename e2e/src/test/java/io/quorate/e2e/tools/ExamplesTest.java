@@ -7,9 +7,8 @@ import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +97,7 @@ class ExamplesTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_node_with_the_label_of_the_method_is_fenced_by_its_job(Scene scene) throws IOException {
         scene.create(FencingSteps.JOB_RBAC);
         apply(scene, "fencing-method.yaml");

@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.quorate.e2e.binaries.Binaries;
 import io.quorate.e2e.fixture.Cli;
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.process.Command;
 import io.quorate.e2e.process.CommandFailed;
-import io.quorate.sampling.Area;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +72,7 @@ class KubectlPluginTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.CLI)
+    @Sharded
     void the_kubeconfig_may_be_given_before_or_after_the_command(Scene scene) {
         var admin = "--kubeconfig=" + scene.plane().adminKubeconfig();
         var here = "--namespaces=" + scene.namespace();
@@ -86,7 +85,7 @@ class KubectlPluginTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.CLI)
+    @Sharded
     void a_node_on_which_nothing_is_in_doubt_cannot_be_confirmed(Scene scene) {
         scene.active(Scene.STATEFUL_SET);
         scene.node(1).crash();
@@ -104,7 +103,7 @@ class KubectlPluginTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.CLI)
+    @Sharded
     void a_context_that_the_kubeconfig_has_not_is_refused(Scene scene) {
         assertThatExceptionOfType(CommandFailed.class)
                 .isThrownBy(() -> quorate(CHECKOUT, scene.plane().adminKubeconfig().toString(), "check-uninstall",
@@ -114,7 +113,7 @@ class KubectlPluginTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.CLI)
+    @Sharded
     void quorate_is_not_to_be_uninstalled_while_a_group_or_its_pod_is_left(Scene scene) {
         var admin = scene.plane().adminKubeconfig().toString();
         var here = "--namespaces=" + scene.namespace();
@@ -132,7 +131,7 @@ class KubectlPluginTest {
 
     /** Its kubelet asks the agent again when the pod ends. */
     @Test
-    @Sampled(affectedBy = Area.CLI)
+    @Sharded
     void quorate_is_not_to_be_uninstalled_while_a_pod_is_left_that_has_waited_for_an_agent(Scene scene) {
         try (var anybody = scene.plane().clientFor("breakglass")) {
             anybody.load(new ByteArrayInputStream(OLD.formatted(scene.namespace()).getBytes(StandardCharsets.UTF_8)))
@@ -158,7 +157,7 @@ class KubectlPluginTest {
     }
 
     @Test
-    @Sampled(affectedBy = Area.CLI)
+    @Sharded
     void an_api_server_that_does_not_answer_is_named(@TempDir Path dir) throws IOException {
         var kubeconfig = Files.writeString(dir.resolve("config"), """
                 {"current-context": "c", "contexts": [{"name": "c", "context": {"cluster": "c", "user": "u"}}],

@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.process.Command;
 import io.quorate.e2e.process.CommandFailed;
-import io.quorate.sampling.Area;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -25,7 +24,7 @@ class KubectlTest {
     private static final String PATIENCE = "--timeout=" + Scene.PATIENCE.toSeconds() + "s";
 
     @Test
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void what_is_applied_again_is_changed_and_nothing_is_restarted(Scene scene) {
         var first = scene.file(GROUP + "  priority: 7\n  failback: {policy: Automatic}\n");
         scene.kubectl("apply", "-f", first);

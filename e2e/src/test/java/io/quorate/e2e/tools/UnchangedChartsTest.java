@@ -6,9 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.e2e.fixture.OnCluster;
-import io.quorate.e2e.fixture.Sampled;
 import io.quorate.e2e.fixture.Scene;
-import io.quorate.sampling.Area;
+import io.quorate.e2e.fixture.Sharded;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,7 +35,7 @@ class UnchangedChartsTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({"postgresql, data-postgresql-0, maxConnections=200", "redis, redis-data-redis-master-0, maxmemory=1gb",
             "rabbitmq, data-rabbitmq-0, memoryHighWatermark=0.6"})
-    @Sampled(affectedBy = Area.OPERATOR)
+    @Sharded
     void a_release_moves_as_a_group_and_is_upgraded_where_it_is(String chart, String claim, String change,
             Scene scene) {
         scene.create(VOLUME.formatted(scene.namespace(), claim), as(chart, GROUP));
