@@ -3,8 +3,8 @@ package io.quorate.simulation;
 import io.quorate.core.reason.Reason;
 import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -44,15 +44,21 @@ final class FailoverPromise {
         world.power.makeReliable();
         world.machines.get(node).power(false);
         var pending = new TreeSet<>(promises.keySet());
-        var bystanders = new TreeMap<String, String>();
-        world.server.groups.keySet().forEach(
-                g -> operator.report(g).activeNode().filter(n -> !n.equals(node)).ifPresent(n -> bystanders.put(g, n)));
+        var others = new PlacementHistory(world, node);
+        var displaced = new HashSet<String>();
         for (var left = ROUNDS; left > 0 && !pending.isEmpty(); left--) {
             round.run();
             world.tell(world::words);
-            // A group that fails back from another node just now can take the capacity that a promise counted on.
-            bystanders.forEach((g, was) -> operator.report(g).activeNode().filter(n -> !n.equals(was))
-                    .ifPresent(n -> pending.removeIf(group -> promises.get(group).nextNode().equals(Optional.of(n)))));
+            others.observe();
+            for (var group : pending) {
+                // A group that fails back from another node just now can take the place that a promise counted on.
+                if (others.bystanderTook(group, promises.get(group).nextNode().orElseThrow())
+                        || world.neighbourhood.prerequisites(group).anyMatch(displaced::contains)) {
+                    displaced.add(group);
+                    world.exemptions.add(Exemption.PROMISED_NODE_TAKEN);
+                }
+            }
+            pending.removeAll(displaced);
             pending.removeIf(group -> hasStartedElsewhere(group, node, promises.get(group)));
         }
         Judge.hold(pending.isEmpty(),

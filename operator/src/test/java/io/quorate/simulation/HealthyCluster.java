@@ -1,5 +1,7 @@
 package io.quorate.simulation;
 
+import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.fixture.Manifests;
 import io.quorate.port.ApiException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,6 +73,17 @@ final class HealthyCluster {
             writes.add(what);
             write.run();
         }
+    }
+
+    /**
+     * Declares a group with a StatefulSet, and gives it time to start.
+     *
+     * @param spec the fields of the spec in YAML's flow style, without the outer braces
+     */
+    void start(String group, String spec, int cpus) {
+        world.groups.declare(group, Manifests.read("spec: {" + spec + "}", ResourceGroup.class).getSpec(), true,
+                Integer.toString(cpus));
+        advance(30);
     }
 
     /** Advances time. After each tick the operator reconciles until its work queue is empty. */

@@ -1,5 +1,6 @@
 package io.quorate.simulation;
 
+import io.quorate.api.v1alpha1.AfterGroupSpec;
 import io.quorate.api.v1alpha1.ConstraintsSpec;
 import io.quorate.api.v1alpha1.NeighbourSpec;
 import io.quorate.api.v1alpha1.ResourceGroupSpec;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What groups that share a node owe each other: room, and to keep apart. */
 final class Neighbourhood {
@@ -55,7 +57,7 @@ final class Neighbourhood {
         return names.indexOf(name(other)) > names.indexOf(group);
     }
 
-    private static String name(Allocation allocation) { return allocation.group().split("/")[1]; }
+    static String name(Allocation allocation) { return allocation.group().split("/")[1]; }
 
     private static long cpu(Allocation allocation) { return allocation.requests().getOrDefault("cpu", 0L); }
 
@@ -65,7 +67,7 @@ final class Neighbourhood {
     }
 
     /** Whether one of the two does not want the other beside it. */
-    private boolean apart(String group, ResourceGroupSpec spec, String other) {
+    boolean apart(String group, ResourceGroupSpec spec, String other) {
         var declared = world.server.groups.get(other);
         return required(spec, ConstraintsSpec::differentNode).contains(other)
                 || declared != null && required(declared.getSpec(), ConstraintsSpec::differentNode).contains(group);
@@ -114,13 +116,25 @@ final class Neighbourhood {
 
     /** Whether the node has room for all of the group's workloads, beside what others have there. */
     boolean room(String group, String node) {
-        var asked = world.controllers.templates.values().stream().filter(t -> t.group().equals(group))
-                .mapToInt(Controllers.Template::cpus).sum();
+        var asked = cpus(group);
         var bound = world.server.podsBoundNow(node).stream().map(p -> p.getMetadata().getOwnerReferences().getFirst()
                 .getName()).toList();
         var taken = world.controllers.templates.entrySet().stream().filter(t -> !t.getValue().group().equals(group))
                 .filter(t -> bound.contains(t.getKey()) || there(t.getValue().group(), node))
                 .mapToInt(t -> t.getValue().cpus()).sum();
         return asked == 0 || asked + taken <= Kubelet.CPUS;
+    }
+
+    /** The CPUs that all of the group's workloads request. */
+    int cpus(String group) {
+        return world.controllers.templates.values().stream().filter(t -> t.group().equals(group))
+                .mapToInt(Controllers.Template::cpus).sum();
+    }
+
+    /** The groups without which this one does not start. */
+    Stream<String> prerequisites(String group) {
+        var spec = world.server.groups.get(group).getSpec();
+        return Stream.concat(required(spec, ConstraintsSpec::sameNode).stream(), Optional.ofNullable(spec.constraints())
+                .map(ConstraintsSpec::startAfter).orElse(List.of()).stream().map(AfterGroupSpec::group));
     }
 }

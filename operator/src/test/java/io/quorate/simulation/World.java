@@ -49,6 +49,7 @@ final class World {
     /** Nodes that somebody else is about to reboot, and has an object that says so; each name maps to itself. */
     final Map<String, String> remediated = new TreeMap<>();
     final Set<Fault> occurred = EnumSet.noneOf(Fault.class);
+    final Set<Exemption> exemptions = EnumSet.noneOf(Exemption.class);
     long millis;
     /** When the API server came back last, after so long that what was silent may not have been. */
     long backAt;

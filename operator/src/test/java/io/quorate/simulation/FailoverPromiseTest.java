@@ -1,0 +1,66 @@
+package io.quorate.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.core.record.Claim;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Shows what {@link FailoverPromise} accepts and rejects. A cordon that the check does not know of stands for a wrong choice. */
+class FailoverPromiseTest {
+
+    private static final String DB = "nodes: [n1, n2, n3]";
+
+    private final HealthyCluster cluster = new HealthyCluster();
+    private final World world = cluster.world;
+
+    @Test
+    void a_kept_promise_needs_no_exemption() {
+        cluster.start("db", DB, 1);
+
+        check(cluster, () -> {});
+
+        assertThat(world.judge.record("db").held()).map(Claim::node).contains("n2");
+        assertThat(world.exemptions).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"4 | {}", "1 | {differentNode: [{group: db}]}"})
+    void a_bystander_that_leaves_no_place_excuses_another_node(int cpus, String constraints) {
+        cluster.start("db", DB, 1);
+        cluster.start("web", "nodes: [n3, n2], constraints: " + constraints, cpus);
+
+        check(cluster, () -> world.server.ask("web", "n2", null, 3600));
+        cluster.advance(90);
+
+        assertThat(world.exemptions).containsExactly(Exemption.PROMISED_NODE_TAKEN);
+        assertThat(world.judge.record("db").held()).map(Claim::node).contains("n3");
+    }
+
+    @Test
+    void a_bystander_that_leaves_enough_capacity_excuses_nothing() {
+        cluster.start("db", DB, 1);
+        cluster.start("web", "nodes: [n3, n2]", 3);
+
+        assertThatThrownBy(() -> check(cluster, () -> {
+            world.server.ask("web", "n2", null, 3600);
+            cluster.advance(16);
+            assertThat(Placement.of(world).has("web", "n2")).isTrue();
+            world.cordon("n2", true);
+        })).hasMessageContaining("but runs on n3");
+    }
+
+    /** @param afterLoss runs once, right after the node has lost power */
+    private static void check(HealthyCluster cluster, Runnable afterLoss) {
+        var first = new AtomicBoolean(true);
+        new FailoverPromise(cluster.world, cluster.operator, () -> {
+            if (first.getAndSet(false)) {
+                afterLoss.run();
+            }
+            cluster.advance(6);
+        }).check();
+    }
+}
