@@ -4,4 +4,8 @@ package io.quorate.simulation;
 enum Exemption {
     /** A group from another node moved to the promised node, and left no place there. */
     PROMISED_NODE_TAKEN,
+    /** The promise warned that other groups could change the choice, and their placement favoured the chosen node. */
+    OTHER_GROUPS_CHANGED_CHOICE,
+    /** The agent of the chosen node had not reached the operator at the time of the promise. */
+    AGENT_RETURNED,
 }

@@ -16,12 +16,17 @@ final class FailoverPromise {
     private final World world;
     private final SimulatedOperator operator;
     private final Runnable round;
+    /** The nodes whose agent is not connected to the operator at the time of the promises. */
+    private final List<String> withoutAgent;
 
     /** @param round advances the time by a few seconds, and reconciles */
     FailoverPromise(World world, SimulatedOperator operator, Runnable round) {
         this.world = world;
         this.operator = operator;
         this.round = round;
+        withoutAgent = world.machines.values().stream()
+                .filter(m -> world.agents.installed() && !(m.hasAgent() && m.agent.isConnectedTo(operator)))
+                .map(m -> m.node).toList();
     }
 
     void check() {
@@ -59,26 +64,33 @@ final class FailoverPromise {
                 }
             }
             pending.removeAll(displaced);
-            pending.removeIf(group -> hasStartedElsewhere(group, node, promises.get(group)));
+            pending.removeIf(group -> hasStartedElsewhere(group, node, promises.get(group), others));
         }
         Judge.hold(pending.isEmpty(),
                 () -> "6 (progress): " + pending.first() + " promised '" + message(promises.get(pending.first()))
                         + "', but reports " + operator.report(pending.first()).condition(ConditionType.Ready));
     }
 
-    private boolean hasStartedElsewhere(String group, String lost, Report promise) {
+    private boolean hasStartedElsewhere(String group, String lost, Report promise, PlacementHistory others) {
         var running = world.machines.values().stream()
                 .filter(m -> !m.node.equals(lost) && m.running(world.millis).anyMatch(c -> c.group.equals(group)))
                 .map(m -> m.node).findFirst();
-        Judge.hold(
-                running.isEmpty() || running.equals(promise.nextNode())
-                        || message(promise).contains("may choose another owner")
-                        // A preferred owner's agent can return during the failover.
-                        || promise.owners().stream()
-                                .anyMatch(o -> o.node().equals(running.get()) && o.reason() == Reason.NoAgent),
-                () -> "6 (progress): " + group + " promised '" + message(promise) + "', but runs on "
-                        + running.orElseThrow());
+        running.filter(_ -> !running.equals(promise.nextNode()))
+                .ifPresent(chosen -> checkOtherChoice(group, chosen, promise, others));
         return running.isPresent();
+    }
+
+    private void checkOtherChoice(String group, String chosen, Report promise, PlacementHistory others) {
+        if (withoutAgent.contains(chosen)) {
+            world.exemptions.add(Exemption.AGENT_RETURNED);
+            return;
+        }
+        // The cluster must justify the choice, and the promise must have warned of it.
+        Judge.hold(
+                others.favour(group, chosen, promise.nextNode().orElseThrow())
+                        && message(promise).contains("may choose another owner"),
+                () -> "6 (progress): " + group + " promised '" + message(promise) + "', but runs on " + chosen);
+        world.exemptions.add(Exemption.OTHER_GROUPS_CHANGED_CHOICE);
     }
 
     private static String message(Report report) {

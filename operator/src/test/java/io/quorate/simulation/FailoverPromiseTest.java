@@ -3,16 +3,20 @@ package io.quorate.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.v1alpha1.RunPolicy;
 import io.quorate.core.record.Claim;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows what {@link FailoverPromise} accepts and rejects. A cordon that the check does not know of stands for a wrong choice. */
 class FailoverPromiseTest {
 
     private static final String DB = "nodes: [n1, n2, n3]";
+    private static final String LEAST_LOADED = DB + ", failover: {policy: LeastLoaded}";
+    private static final String AVOIDS_WEB = DB + ", constraints: {differentNode: [{group: web, strength: Preferred}]}";
 
     private final HealthyCluster cluster = new HealthyCluster();
     private final World world = cluster.world;
@@ -51,6 +55,51 @@ class FailoverPromiseTest {
             assertThat(Placement.of(world).has("web", "n2")).isTrue();
             world.cordon("n2", true);
         })).hasMessageContaining("but runs on n3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {LEAST_LOADED, AVOIDS_WEB})
+    void a_group_that_arrives_first_may_change_the_choice(String spec) {
+        cluster.start("db", spec, 1);
+        cluster.start("web", "nodes: [n3, n2]", 1);
+
+        check(cluster, () -> world.server.ask("web", "n2", null, 3600));
+
+        assertThat(world.exemptions).containsExactly(Exemption.OTHER_GROUPS_CHANGED_CHOICE);
+    }
+
+    @Test
+    void a_group_that_vacates_a_preferred_node_may_change_the_choice() {
+        cluster.start("db", DB, 1);
+        cluster.start("web", "nodes: [n2, n3]", 4);
+
+        check(cluster, () -> world.groups.run("web", RunPolicy.Stopped));
+
+        assertThat(world.exemptions).containsExactly(Exemption.OTHER_GROUPS_CHANGED_CHOICE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {LEAST_LOADED, AVOIDS_WEB})
+    void the_warning_in_the_promise_alone_excuses_nothing(String spec) {
+        cluster.start("db", spec, 1);
+        cluster.start("web", "nodes: [n3, n2]", 1);
+
+        assertThatThrownBy(() -> check(cluster, () -> world.cordon("n2", true)))
+                .hasMessageContainingAll("may choose another owner", "but runs on n3");
+    }
+
+    @Test
+    void an_agent_that_returns_may_change_the_choice() {
+        var withAgents = new HealthyCluster(1, true);
+        withAgents.start("db", DB, 1);
+        var preferred = withAgents.world.machines.get("n2");
+        preferred.agent = null;
+        preferred.agentFrom = Long.MAX_VALUE;
+        withAgents.advance(60);
+
+        check(withAgents, () -> withAgents.world.agents.heal(preferred));
+
+        assertThat(withAgents.world.exemptions).containsExactly(Exemption.AGENT_RETURNED);
     }
 
     /** @param afterLoss runs once, right after the node has lost power */

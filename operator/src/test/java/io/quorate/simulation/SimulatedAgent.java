@@ -152,6 +152,11 @@ final class SimulatedAgent {
         address(group, by).ifPresent(_ -> update(group, s -> s.withVoter(s.voter().release(by, epoch))));
     }
 
+    /** Whether the operator has accepted a report within the last long poll. */
+    boolean isConnectedTo(SimulatedOperator leader) {
+        return leader == operator && now().minus(lastSyncAt).compareTo(LONG_POLL_TIMEOUT) < 0;
+    }
+
     /** Syncs as after the timeout of the long poll, even if there is nothing new to report. */
     void syncNow(SimulatedOperator leader) {
         lastSyncAt = now().minus(LONG_POLL_TIMEOUT);
