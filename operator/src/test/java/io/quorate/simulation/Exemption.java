@@ -8,4 +8,10 @@ enum Exemption {
     OTHER_GROUPS_CHANGED_CHOICE,
     /** The agent of the chosen node had not reached the operator at the time of the promise. */
     AGENT_RETURNED,
+    /** Pods of other groups took or freed capacity. They are polled only while a group waits for capacity. */
+    UNWATCHED_CAPACITY,
+    /** The agents have not found the operator yet, so no report can trigger it. */
+    NO_AGENT_REPORTS,
+    /** A node was lost just after its first heartbeats. It is unproven until its silence triggers the group. */
+    SILENCE_PENDING,
 }
