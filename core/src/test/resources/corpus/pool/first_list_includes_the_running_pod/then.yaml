@@ -1,18 +1,8 @@
 steps:
-  - write node record n4: n4 is up
-    is: up in boot-1
-    groups:
-      - shop/orders-db
-  - write node record n2: n2 is up
-    is: up in boot-1
-    groups:
-      - shop/orders-db
-      - shop/others
-  - write node record n1: n1 is up
-    is: up in boot-1
-    groups:
-      - shop/orders-db
-      - shop/others
+  - write group record: "Created: The group's record was created."
+    epoch: 0
+    owners: "n4, n2, n1"
+    claim: none
 verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources: []

@@ -1,19 +1,8 @@
 steps:
-  - write node record n2: n2 is up
-    is: up in boot-1
-    groups:
-      - shop/orders-db
-      - shop/others
-  - write node record n5: n5 is up
-    is: up in boot-1
-    groups:
-      - shop/orders-db
-      - shop/others
-  - write node record n4: n4 is up
-    is: up in boot-1
-    groups:
-      - shop/orders-db
-      - shop/others
+  - write group record: "Created: The group's record was created."
+    epoch: 0
+    owners: "n2, n5, n4"
+    claim: none
 verdict: YES — The group has 3 of 3 owners online and needs 2.
 active: "nowhere, epoch 0"
 resources:

@@ -48,6 +48,7 @@
 - {rule: the record of a node that a group does not list is left alone, file: core/rules/NodeUpkeep.java, find: "owners.addAll(s.list());", replace: "owners.addAll(s.state().nodes().keySet());"}
 - {rule: a node that was lost is noted, file: core/rules/NodeUpkeep.java, find: "recovery == NodeRecord.Recovery.DOWN || !boot.equals(before.bootId())", replace: "false"}
 - {rule: a fence that came to nothing keeps nobody away, file: core/rules/NodeUpkeep.java, find: "fenced(s, node, boot, before) ? boot", replace: "boot.equals(before.fencedBoot()) ? boot"}
+- {rule: the first list of a pool is committed before its nodes name the group, file: core/rules/NodeUpkeep.java, find: "owners.addAll(s.state().committed());", replace: "owners.addAll(s.list());"}
 - {rule: a change of owners that costs the quorum is not taken over, file: core/rules/OwnerChange.java, find: "case NO -> refuse(", replace: "case NO -> Optional.empty(); default -> refuse("}
 - {rule: a node that leaves the list forgets the group, file: core/rules/OwnerChange.java, find: "NodeUpkeep.farewell(s, leaving)", replace: "List.<Step>of()"}
 - {rule: room on a node that leaves the list is given up, file: core/rules/OwnerChange.java, find: "NodeUpkeep.givenUp(s, leaving)", replace: "List.<Step>of()"}

@@ -32,8 +32,9 @@ public final class NodeUpkeep {
     private NodeUpkeep() {}
 
     public static List<Step> steps(Situation s) {
-        var owners = new LinkedHashSet<>(s.declared().nodes());
-        owners.addAll(s.list());
+        // A pool's first list can change until it is committed, and nothing would remove the group from the nodes that it drops.
+        var owners = new LinkedHashSet<>(s.declared().pool().isEmpty() ? s.declared().nodes() : List.<String>of());
+        owners.addAll(s.state().committed());
         var gone = gone(s);
         var steps = new ArrayList<Step>();
         owners.forEach(n -> step(s, s.state().node(n), s.declared().lists(n), gone).ifPresent(steps::add));
