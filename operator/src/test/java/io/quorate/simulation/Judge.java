@@ -175,14 +175,11 @@ final class Judge {
         return !group.equals(by) && world.server.groups.containsKey(group);
     }
 
-    /** Nodes that the group lists or listed. */
+    /** Nodes that the group lists or listed: in its spec or, with {@code spec.owners}, in its record. */
     Set<String> listed(String group) {
         var all = listed.computeIfAbsent(group, g -> new HashSet<>());
         var declared = world.server.groups.get(group);
-        if (declared != null && declared.getSpec().owners() != null) {
-            all.addAll(world.machines.keySet());
-            hosts.computeIfAbsent(group, _ -> new HashSet<>()).addAll(world.machines.keySet());
-        } else if (declared != null) {
+        if (declared != null && declared.getSpec().owners() == null) {
             all.addAll(Votes.owners(declared.getSpec()));
             hosts.computeIfAbsent(group, _ -> new HashSet<>()).addAll(declared.getSpec().nodes());
         }
@@ -197,6 +194,9 @@ final class Judge {
     private void written(String group, ResourceGroup declared, GroupRecord before, GroupRecord next) {
         var rebuilt = before == null || next.history().stream().findFirst()
                 .filter(d -> d.action() == Decision.Action.Rebuild).isPresent() || next.claim().isEmpty();
+        if (declared.getSpec().owners() != null) {
+            listed(group).addAll(next.owners());
+        }
         next.unsettled().stream().map(Instance::node).forEach(listed(group)::add);
         next.instances().stream().filter(Instance::settled).forEach(i -> {
             if (stopped.add(i.podUid())) {
@@ -301,9 +301,10 @@ final class Judge {
             return;
         }
         var votes = next.owners().stream().filter(n -> mayVote(declared, n)).toList();
-        hold(listed(group).contains(claim.node()) && hosts.get(group).contains(claim.node()),
-                () -> "2 (quorum first): " + group + " is claimed for " + claim.node()
-                        + ", which was never in spec.nodes");
+        var mayHost = declared.getSpec().owners() == null ? hosts.get(group) : next.owners();
+        hold(mayHost.contains(claim.node()),
+                () -> "2 (quorum first): " + group + " is claimed for " + claim.node() + ", which is not in "
+                        + mayHost);
         var needed = Votes.needed(declared.getSpec().quorum(), next.owners());
         hold(votes.size() >= needed,
                 () -> "2 (quorum first): " + group + " is claimed for " + claim.node() + " by the votes "
