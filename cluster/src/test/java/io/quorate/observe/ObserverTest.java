@@ -18,6 +18,7 @@ import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Machine;
 import io.quorate.core.record.NodeRecord;
+import io.quorate.core.record.VotingRecord;
 import io.quorate.core.record.Workload;
 import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
@@ -33,6 +34,9 @@ import io.quorate.core.state.Recorded;
 import io.quorate.core.state.Surroundings;
 import io.quorate.core.state.Surroundings.Other;
 import io.quorate.core.state.Surroundings.Readiness;
+import io.quorate.core.voting.LeaseTiming;
+import io.quorate.core.voting.Member;
+import io.quorate.core.voting.VotingConfig;
 import io.quorate.fixture.FakeInformerCache;
 import io.quorate.fixture.Manifests;
 import io.quorate.observe.heartbeat.Heartbeats;
@@ -177,6 +181,26 @@ class ObserverTest {
 
         assertThat(heartbeats.of("w1").silence()).isZero();
         assertThat(observe().node("w1").silent(Duration.ofSeconds(20))).isTrue();
+    }
+
+    @Test
+    void the_lease_is_read_before_it_is_overdue_if_a_seal_is_to_prove_a_stop() {
+        var owners = List.of("w1", "w2", "w3");
+        owners.forEach(node -> online(node, ""));
+        var config = new VotingConfig(1, owners.stream().map(node -> new Member(node, 1)).toList(),
+                LeaseTiming.of(Duration.ofSeconds(3)));
+        groupRecords.write(api.group("shop", "db").orElseThrow(), Optional.empty(),
+                new GroupRecord(1, owners, Optional.empty(), Instant.EPOCH, List.of(instance("u1", "db-0", "w1")),
+                        Map.of(), List.of(), List.of(), List.of(),
+                        Optional.of(new VotingRecord(1, Optional.of(config), Set.of("u1"))), Map.of()),
+                true);
+        nanoTime.addAndGet(Duration.ofSeconds(4).toNanos());
+        heartbeats.contact();
+
+        var state = observe();
+
+        assertThat(state.node("w1").heartbeat().silence()).isEqualTo(Duration.ofSeconds(4));
+        assertThat(state.node("w2").heartbeat().silence()).isZero();
     }
 
     /** Else what the next boot has started undeleted would be taken for stopped with the boot before. */

@@ -8,6 +8,7 @@
 - {rule: a deletion is seen before the boot that it is noted with, file: observe/Observer.java, find: "readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights,", replace: "readable(recorded.value(), seen.unreadable), seen.sights, pods(api, group, record).stream().map(p -> PodReading.of(p, PodReading.resource(p), declared.uid(), recorded.uid(), kubelets, stale(workloads, p, declared, made), began)).toList(),"}
 - {rule: a group made anew does not begin below what its pods show, file: observe/Observer.java, find: "mapToLong(p -> PodReading.epoch(p).orElse(0))", replace: "mapToLong(p -> 0)"}
 - {rule: a Lease is asked for at each look, file: observe/Observer.java, find: "api.nodeLease(name).ifPresentOrElse(l -> heartbeats.read(l, asked), () -> heartbeats.missing(name, asked));", replace: ""}
+- {rule: the Lease is read when a seal is to prove a stop, file: observe/Observer.java, find: "heartbeats.isUnreadSince(node, api.observedSince())", replace: "false"}
 - {rule: nodes of instances are looked at after they left the list, file: observe/Observer.java, find: "record.instances().stream().map(Instance::node).filter(n -> !n.isEmpty()).forEach(nodes::add);", replace: ""}
 - {rule: a node record that cannot be read stops the group, file: observe/Observer.java, find: "return unreadable.isEmpty() ||", replace: "return true ||"}
 - {rule: a proof rests on the fence as it is now, file: observe/Observer.java, find: "Fences.proves(f, doubtful)", replace: "false"}
