@@ -13,10 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The samples of format version 1 that the agent of release e0b20ab2 wrote, and the values that it was given. */
+/** The samples of format version 1 that released agents wrote, and the values that they were given. */
 public final class ReleasedAgentSamples {
 
     public static final Path DIRECTORY = Path.of("../operator/src/test/resources/released/e0b20ab2/agent");
+    /** The samples that differ in 0.2.0. Methods that take the name of a sample also accept a path below this directory. */
+    public static final Path WITH_PAIR_KEYS = Path.of("../operator/src/test/resources/released/e5cc15e2/agent")
+            .toAbsolutePath();
     public static final String BOOT_ID = "fa959b0e-0ae1-4b24-94b9-e13f87bac777";
     public static final Member WORKER_1 = new Member("worker-1", 1192251988934916058L);
     public static final Member WORKER_2 = new Member("worker-2", 22);

@@ -10,10 +10,13 @@ import static io.quorate.agent.ReleasedAgentSamples.copy;
 import static io.quorate.agent.ReleasedAgentSamples.groupUid;
 import static io.quorate.agent.ReleasedAgentSamples.podUid;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.quorate.agent.freeze.PermitStore;
 import io.quorate.agent.sync.AssignmentStore;
+import io.quorate.core.voting.Member;
 import io.quorate.wire.Assignment;
+import io.quorate.wire.PairKey;
 import io.quorate.wire.Permit;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,6 +30,9 @@ import java.util.Set;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that released assignment and permit files are read completely (upgrade) and written identically (rollback). */
 class ReleasedFilesTest {
@@ -34,24 +40,32 @@ class ReleasedFilesTest {
     @TempDir
     Path directory;
 
-    @Test
-    void assignments_are_read_completely_and_written_identically() throws IOException {
+    static List<Arguments> assignmentSamples() {
+        return List.of(arguments("disk/duties", Map.of()),
+                arguments(ReleasedAgentSamples.WITH_PAIR_KEYS.resolve("disk/duties").toString(),
+                        Map.of(WORKER_2, new PairKey("pair-key-2", true), WORKER_3, new PairKey("pair-key-3", false))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("assignmentSamples")
+    void assignments_are_read_completely_and_written_identically(String sample, Map<Member, PairKey> pairKeys)
+            throws IOException {
         var peers = Map.of(WORKER_1, address("192.0.2.1", 7412), WORKER_2, address("192.0.2.2", 7412),
                 WORKER_3, address("2001:db8::3", 7500));
         var assignments = List.of(
                 new Assignment(groupUid(1), "shop/db", "test-key", peers, 7, Optional.of(CONFIG), false, 0,
-                        Map.of(5L, "worker-2", 6L, "worker-3"), Set.of(podUid(1), podUid(2))),
+                        Map.of(5L, "worker-2", 6L, "worker-3"), Set.of(podUid(1), podUid(2)), pairKeys),
                 new Assignment(groupUid(2), "shop/queue", "test-key", peers, 9, Optional.empty(), true, 8, Map.of(),
-                        Set.of()));
+                        Set.of(), pairKeys));
 
-        var read = new AssignmentStore(copy("disk/duties", directory.resolve("read"))).pollChanges();
+        var read = new AssignmentStore(copy(sample, directory.resolve("read"))).pollChanges();
         var written = new AssignmentStore(directory.resolve("written"));
         for (var assignment : assignments) {
             written.put(assignment);
         }
 
         assertThat(read.updated()).containsExactlyInAnyOrderElementsOf(assignments);
-        assertSameFiles("disk/duties", directory.resolve("written"));
+        assertSameFiles(sample, directory.resolve("written"));
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.quorate.agent.ReleasedAgentSamples;
 import io.quorate.core.voting.Member;
+import io.quorate.wire.ReachabilityProbe;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -14,9 +15,12 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that this agent and a released one accept each other's signed vote packets, as a rolling update requires. */
 class ReleasedPacketsTest {
@@ -36,13 +40,38 @@ class ReleasedPacketsTest {
     @MethodSource("packets")
     void a_packet_is_decoded_completely_and_encoded_identically(String name, List<VoteMessage> messages)
             throws IOException {
-        var key = sample("key.txt").getBytes(StandardCharsets.UTF_8);
-        var codec = new VotePacketCodec((_, _) -> List.of(key));
+        var codec = codec(sample("key.txt"));
         var bytes = HexFormat.of().parseHex(sample(name + ".hex"));
         var packet = new VotePacket(WORKER_2, 3, 4, messages);
 
         assertThat(codec.decode(ByteBuffer.wrap(bytes))).contains(packet);
         assertThat(codec.encode(packet, new Member("worker-1", 1))).containsExactly(ByteBuffer.wrap(bytes));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pair-key-2", "test-key"})
+    void a_rollback_notice_with_two_keys_is_accepted_with_either_and_encoded_identically(String key)
+            throws IOException {
+        var packet = new VotePacket(WORKER_2, 3, 4, List.of(new VoteMessage.Rollback(groupUid(1))));
+
+        assertThat(codec(key).decode(datagram("rollback-with-two-keys"))).contains(packet);
+        assertThat(codec("pair-key-2", "test-key").encode(packet, ReleasedAgentSamples.WORKER_1))
+                .containsExactly(datagram("rollback-with-two-keys"));
+    }
+
+    @Test
+    void a_reachability_probe_is_sent_and_answered_identically() throws IOException {
+        assertThat(new ReachabilityProbe(42).request()).isEqualTo(datagram("probe-request"));
+        assertThat(ReachabilityProbe.replyTo(datagram("probe-request"))).contains(datagram("probe-reply"));
+    }
+
+    private static VotePacketCodec codec(String... keys) {
+        return new VotePacketCodec((_, _) -> Stream.of(keys).map(key -> key.getBytes(StandardCharsets.UTF_8)).toList());
+    }
+
+    private static ByteBuffer datagram(String name) throws IOException {
+        var file = ReleasedAgentSamples.WITH_PAIR_KEYS.resolve("packets").resolve(name + ".hex");
+        return ByteBuffer.wrap(HexFormat.of().parseHex(Files.readString(file).strip()));
     }
 
     private static String sample(String name) throws IOException {
