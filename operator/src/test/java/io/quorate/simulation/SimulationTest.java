@@ -33,6 +33,7 @@ class SimulationTest {
 
     /** By fault, in how many schedules it has occurred. */
     private final Map<Fault, Integer> occurred = new ConcurrentSkipListMap<>();
+    private final Map<Exemption, Integer> exempted = new ConcurrentSkipListMap<>();
 
     @Test
     void invariants_hold_in_a_fixed_set_of_schedules() {
@@ -62,6 +63,7 @@ class SimulationTest {
         var broken = allBroken(seeds);
         System.out.printf("simulation: %.0f schedules a second on %d cores, with %s%n",
                 seeds.size() * 1e9 / (System.nanoTime() - began), Runtime.getRuntime().availableProcessors(), occurred);
+        System.out.println("simulation: schedules with an exemption from a check: " + exempted);
         assertThat(broken).isEmpty();
     }
 
@@ -89,8 +91,13 @@ class SimulationTest {
     /** Each is told at once, and the rest is played all the same: a run may take hours. */
     private List<String> allBroken(List<Long> seeds) {
         return seeds.parallelStream()
-                .map(seed -> broken(seed, f -> occurred.merge(f, 1, Integer::sum))).flatMap(Optional::stream)
+                .map(seed -> broken(seed, this::count)).flatMap(Optional::stream)
                 .peek(System.out::println).toList();
+    }
+
+    private void count(World world) {
+        world.occurred.forEach(fault -> occurred.merge(fault, 1, Integer::sum));
+        world.exemptions.forEach(exemption -> exempted.merge(exemption, 1, Integer::sum));
     }
 
     /** What the pinned schedule or one of the first random schedules shows to be wrong. */
@@ -101,14 +108,14 @@ class SimulationTest {
 
     /** What a schedule shows to be wrong, with its seed and how to have it told. */
     private static Optional<String> broken(long seed) {
-        return broken(seed, f -> {});
+        return broken(seed, _ -> {});
     }
 
-    private static Optional<String> broken(long seed, Consumer<Fault> occurred) {
+    private static Optional<String> broken(long seed, Consumer<World> onSuccess) {
         try {
             var schedule = new Schedule(seed, false);
             schedule.run();
-            schedule.world.occurred.forEach(occurred);
+            onSuccess.accept(schedule.world);
             return Optional.empty();
         } catch (AssertionError | RuntimeException e) {
             return Optional.of("seed " + seed + ", " + (e instanceof AssertionError ? e.getMessage() : e.toString())
