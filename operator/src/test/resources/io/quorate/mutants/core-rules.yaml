@@ -45,7 +45,7 @@
 - {rule: the voters do not change while an admitted pod is gated, file: core/rules/NewVoters.java, find: "&& !hasGatedInstance(s)", replace: ""}
 - {rule: no new epoch begins while its pod stops, file: core/rules/NewVoters.java, find: "&& ClaimReview.underWay(s).isEmpty()", replace: ""}
 - {rule: no pod creation is retried without quorum, file: core/rules/NextPod.java, find: "s.declared().run() != Declaration.Run.ALWAYS || !s.quorum().yes()", replace: "false"}
-- {rule: the record of a node that a group does not list is left alone, file: core/rules/NodeUpkeep.java, find: "owners.addAll(s.list());", replace: "owners.addAll(s.state().nodes().keySet());"}
+- {rule: the record of a node that a group does not list is left alone, file: core/rules/NodeUpkeep.java, find: "owners.addAll(s.state().committed());", replace: "owners.addAll(s.state().nodes().keySet());"}
 - {rule: a node that was lost is noted, file: core/rules/NodeUpkeep.java, find: "recovery == NodeRecord.Recovery.DOWN || !boot.equals(before.bootId())", replace: "false"}
 - {rule: a fence that came to nothing keeps nobody away, file: core/rules/NodeUpkeep.java, find: "fenced(s, node, boot, before) ? boot", replace: "boot.equals(before.fencedBoot()) ? boot"}
 - {rule: the first list of a pool is committed before its nodes name the group, file: core/rules/NodeUpkeep.java, find: "owners.addAll(s.state().committed());", replace: "owners.addAll(s.list());"}
