@@ -124,7 +124,7 @@ public final class Observer {
             return Optional.empty();
         }
         var group = found.get();
-        var recorded = groupRecords.read(group, api.groupRecord(group, GroupRecords.name(name)));
+        var recorded = groupRecords.using(api).read(group);
         var record = recorded.value() instanceof Recorded.Present present ? present.record() : GroupRecord.EMPTY;
         var declared = declaration(group, record);
         var own = podReader.read(api, declared, record, recorded.uid(), optional);

@@ -45,12 +45,8 @@ public final class GroupRecords {
 
     /** Reads the group's record. It is as fresh as the reads of this instance's API. */
     public Versioned<Recorded> read(ResourceGroup group) {
-        return read(group, api.configMap(group.getMetadata().getNamespace(), name(group.getMetadata().getName())));
-    }
-
-    /** Like {@link #read(ResourceGroup)}, for a ConfigMap that has been read already. */
-    public Versioned<Recorded> read(ResourceGroup group, Optional<ConfigMap> map) {
         var meta = group.getMetadata();
+        var map = api.configMap(meta.getNamespace(), name(meta.getName()));
         var recorded = map.map(m -> recorded(m, meta.getName(), meta.getUid())).orElseGet(Recorded.Absent::new);
         if (!(recorded instanceof Recorded.Present present && present.kept())) {
             // Let go, and mostly not read again.

@@ -7,6 +7,7 @@ import io.quorate.core.Plan;
 import io.quorate.core.Planner;
 import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
+import io.quorate.core.state.Recorded;
 import io.quorate.core.step.Change;
 import io.quorate.core.step.FailedSteps;
 import io.quorate.core.step.Step;
@@ -17,7 +18,6 @@ import io.quorate.port.cache.CachingApi;
 import io.quorate.port.cache.ReadMode;
 import io.quorate.port.cache.ReconcileCache;
 import io.quorate.port.cache.SharedReads;
-import io.quorate.record.GroupRecords;
 import io.quorate.report.Reporter;
 import java.time.Duration;
 import java.util.Map;
@@ -138,15 +138,14 @@ public final class GroupEvaluator {
     public Optional<Decision> evaluate(String namespace, String name, Tolerance tolerance) {
         var group = tracked(namespace, name);
         if (group.cache.mode().isCached()) {
-            group.cache.beginCachedPass();
             // The check for a stalled watch gives way to groups that have work to do.
             var overdue = group.requeue == Requeue.WAITING && isDue(group) && !livePassPermits.hasQueuedThreads();
-            var cached = overdue || reads.isNewGroup(namespace, name, GroupRecords.name(name))
+            var cached = overdue
                     ? Optional.<Decision>empty()
                     : evaluateCached(group, namespace, name, tolerance);
             if (cached.isPresent()) {
                 if (isReady(cached.get().plan()) || group.cache.isLivePassExpired()) {
-                    group.cache.settle();
+                    group.cache.endLive(false);
                 }
                 return cached;
             }
@@ -205,7 +204,9 @@ public final class GroupEvaluator {
      */
     private boolean isSafeOnStaleData(Decision decision) {
         var plan = decision.plan();
-        return !plan.released()
+        var state = decision.observation().state();
+        var lacksRecord = state.recorded() instanceof Recorded.Absent && state.shownEpoch() > 0;
+        return !plan.released() && !lacksRecord
                 && plan.steps().stream().allMatch(s -> s instanceof Step.WriteRecord w && w.change() == Change.Started)
                 && (plan.report().condition(ConditionType.Suspended).answer() != Report.Answer.TRUE
                         || reporter.told(plan.report(), decision.observation()));
@@ -214,8 +215,6 @@ public final class GroupEvaluator {
     private void acquirePermit(TrackedGroup group) {
         if (!group.holdsPermit && (livePassPermits.hasQueuedThreads() || !livePassPermits.tryAcquire())) {
             livePassPermits.acquireUninterruptibly();
-            // The results of the cached pass became stale during the wait.
-            group.cache.beginCachedPass();
         }
         group.holdsPermit = true;
     }

@@ -43,7 +43,7 @@ class CostTest {
         start("queue");
 
         assertThat(cluster.writes).hasSizeLessThanOrEqualTo(9);
-        assertThat(cluster.reads).hasSizeLessThanOrEqualTo(9);
+        assertThat(cluster.reads).hasSizeLessThanOrEqualTo(11);
     }
 
     /** The periodic reconciliation reads the inputs that have no watch, such as other pods and the admission dry run. */

@@ -6,7 +6,6 @@
 - {rule: a live pass reads records live, file: port/cache/CachingReader.java, find: "mode.isCached() ? withOwnWrites(ConfigMap.class", replace: "true ? withOwnWrites(ConfigMap.class"}
 - {rule: only a pass after an event takes a node record from the informer, file: port/cache/CachingReader.java, find: "return acceptsLatest &&", replace: "return"}
 - {rule: a node record is read live after a failed write, file: port/cache/CachingReader.java, find: "&& !shared.nodeRecords.needsLiveRead(name)", replace: ""}
-- {rule: only a new group is assumed to have no record, file: port/cache/CachingReader.java, find: "&& SharedReads.isNew(group)", replace: ""}
 - {rule: a workload comes from the informer only with the pods that it made, file: port/cache/CachingReader.java, find: "&& hasCurrentPods", replace: ""}
 - {rule: a live pass reads nodes live, file: port/cache/CachingReader.java, find: "mode.isCached() ? informers().node(name)", replace: "true ? informers().node(name)"}
 - {rule: a live pass lists pods live, file: port/cache/CachingReader.java, find: "byGroup && mode.isCached()", replace: "byGroup"}
@@ -20,8 +19,6 @@
 - {rule: a cached pass sees the operator's own writes, file: port/cache/OwnWrites.java, find: "if (written != null && ObjectVersions.isNewer(written, cached))", replace: "if (false)"}
 - {rule: workloads are read again when the group has other pods, file: port/cache/ReadResults.java, find: "if (!uids.equals(groupPodUids)) {", replace: "if (false) {"}
 - {rule: a resumed live pass reads the pods again, file: port/cache/ReadResults.java, find: "(e.getKey().is(Pod.class) ||", replace: "("}
-- {rule: results of an earlier cached pass are not reused, file: port/cache/ReconcileCache.java, find: "new CachedPass(nanoTime.getAsLong(), new ReadResults())", replace: "new CachedPass(nanoTime.getAsLong(), cachedPass.fetched())"}
-- {rule: a live pass is as old as the cached pass that it reuses, file: port/cache/ReconcileCache.java, find: "freshness = freshness.withNodes(cachedPass.startedAt());", replace: ""}
 - {rule: a delayed live pass expires, file: port/cache/ReconcileCache.java, find: "return nanoTime.getAsLong() - livePassStartedAt > LIVE_PASS_TIMEOUT.toNanos();", replace: "return false;"}
 - {rule: an expired live pass is not resumed, file: port/cache/ReconcileCache.java, find: "|| isLivePassExpired()", replace: ""}
 - {rule: a new live pass discards earlier results, file: port/cache/ReconcileCache.java, find: "results.clear(); ownWrites.clear();", replace: "ownWrites.clear();"}

@@ -123,26 +123,6 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
                 : configMap(namespace, name);
     }
 
-    /**
-     * Like {@link #configMap}, but {@link ReadMode#LIVE_AFTER_EVENT} takes the informer's word that a new group has no record, unless an operator has put its finalizer on a pod. The
-     * plan then creates the record, which fails if it exists.
-     */
-    public Optional<ConfigMap> groupRecord(ResourceGroup group, String name) {
-        var namespace = group.getMetadata().getNamespace();
-        var seemsNew = mode == ReadMode.LIVE_AFTER_EVENT && SharedReads.isNew(group) && !group.isMarkedForDeletion()
-                && informers().groupRecord(namespace, name).isEmpty()
-                && cache.results().get(new CacheKey(ConfigMap.class, namespace, name)).isEmpty();
-        if (seemsNew) {
-            var pods = podsWithLabels(namespace, Map.of(Names.GROUP_LABEL, group.getMetadata().getName()));
-            if (pods.stream().noneMatch(pod -> pod.hasFinalizer(Names.STOP_PROOF))) {
-                return get(ConfigMap.class, namespace, name, Optional::empty);
-            }
-            // A record must be read before the pods.
-            cache.results().invalidate(key -> key.is(Pod.class));
-        }
-        return configMap(namespace, name);
-    }
-
     private Optional<ConfigMap> fetchConfigMap(String namespace, String name) {
         var result = live.configMap(namespace, name);
         shared.nodeRecords.onLiveRead(name, result);

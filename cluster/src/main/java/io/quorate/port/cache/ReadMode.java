@@ -31,8 +31,8 @@ public enum ReadMode {
 
     /**
      * Like {@link #LIVE}, except that these come from the informer caches: the list of NodeFences, while a single NodeFence on which a
-     * proof may rest is still read live; the records of owners on which the group has nothing; that a new group has no record; and the workloads, if the informer has
-     * the same pods as the live list. The pass also reuses what the cached pass just before it had to read live.
+     * proof may rest is still read live; the records of owners on which the group has nothing; and the workloads, if the informer has
+     * the same pods as the live list.
      */
     LIVE_AFTER_EVENT,
 

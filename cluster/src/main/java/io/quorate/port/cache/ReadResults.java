@@ -22,8 +22,6 @@ final class ReadResults {
 
     void put(CacheKey key, List<? extends HasMetadata> result) { results.put(key, result); }
 
-    void putAll(ReadResults other) { results.putAll(other.results); }
-
     void clear() { results.clear(); }
 
     void invalidate(Predicate<CacheKey> keys) { results.keySet().removeIf(keys); }

@@ -20,9 +20,6 @@ public final class ReconcileCache {
     /** A step takes milliseconds. A live pass that is older than this was delayed, and must read everything again. */
     static final Duration LIVE_PASS_TIMEOUT = Duration.ofSeconds(2);
 
-    /** The results that the latest cached pass fetched. A live pass that follows immediately reuses them. */
-    private record CachedPass(long startedAt, ReadResults fetched) {}
-
     private final LongSupplier nanoTime;
     private final ReadResults results = new ReadResults();
     private final OwnWrites ownWrites = new OwnWrites();
@@ -30,7 +27,6 @@ public final class ReconcileCache {
     private ReadMode mode;
     private Freshness freshness;
     private long livePassStartedAt;
-    private CachedPass cachedPass;
 
     /**
      * Creates an empty cache in mode {@link ReadMode#LIVE}.
@@ -40,7 +36,6 @@ public final class ReconcileCache {
     public ReconcileCache(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         beginLive();
-        cachedPass = new CachedPass(livePassStartedAt, new ReadResults());
     }
 
     public ReadMode mode() { return mode; }
@@ -59,16 +54,9 @@ public final class ReconcileCache {
         freshness = new Freshness(livePassStartedAt, livePassStartedAt);
     }
 
-    /** Discards the results of the previous cached pass, so that no live pass reuses them. The mode does not change. */
-    public void beginCachedPass() {
-        cachedPass = new CachedPass(nanoTime.getAsLong(), new ReadResults());
-    }
-
-    /** Begins a live pass directly after a cached pass. It reuses the results of that pass, and is therefore as old. */
+    /** Begins a live pass because a cached pass has found work to do. */
     public void beginLiveAfterEvent() {
         beginLive();
-        results.putAll(cachedPass.fetched());
-        freshness = freshness.withNodes(cachedPass.startedAt());
         mode = ReadMode.LIVE_AFTER_EVENT;
     }
 
@@ -83,7 +71,6 @@ public final class ReconcileCache {
             return false;
         }
         results.invalidateChanged(hasChanged);
-        results.putAll(cachedPass.fetched());
         mode = ReadMode.LIVE_AFTER_EVENT;
         return true;
     }
@@ -98,12 +85,6 @@ public final class ReconcileCache {
         if (mode == ReadMode.CACHED) {
             results.invalidate(CacheKey::hasInformer);
         }
-    }
-
-    /** Drops what only a live pass could reuse. An idle group would otherwise keep its own copies of its pods and nodes. */
-    public void settle() {
-        endLive(false);
-        beginCachedPass();
     }
 
     /**
@@ -162,9 +143,6 @@ public final class ReconcileCache {
         }
         var fetched = fetch.get();
         results.put(key, fetched);
-        if (readMode.isCached()) {
-            cachedPass.fetched().put(key, fetched);
-        }
         return fetched;
     }
 

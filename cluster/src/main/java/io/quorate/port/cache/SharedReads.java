@@ -40,19 +40,6 @@ public final class SharedReads {
         return new CachingApi(cache.mode(), cache, this);
     }
 
-    /** Returns whether the informers lack what a plan needs: the group has no full status yet, and either no epoch or no cached record. */
-    public boolean isNewGroup(String namespace, String name, String recordName) {
-        return informers.get().group(namespace, name)
-                .filter(g -> isNew(g) || g.getStatus().observedGeneration() == null
-                        && informers.get().groupRecord(namespace, recordName).isEmpty())
-                .isPresent();
-    }
-
-    static boolean isNew(ResourceGroup group) {
-        var status = group.getStatus();
-        return status == null || status.observedGeneration() == null && status.epoch() == null;
-    }
-
     /** Returns whether the caches hold a newer version of an object, or none. Other kinds than these always count as changed. */
     public boolean hasChanged(HasMetadata object) {
         var meta = object.getMetadata();

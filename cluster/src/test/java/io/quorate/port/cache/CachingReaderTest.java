@@ -198,33 +198,6 @@ class CachingReaderTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            LIVE_AFTER_EVENT | {}         | false
-            LIVE_AFTER_EVENT | {epoch: 1} | true
-            LIVE             | {}         | true
-            """)
-    void a_record_that_the_informer_lacks_is_read_unless_the_group_is_new(ReadMode mode, String status, boolean found) {
-        var owner = Manifests.read(
-                "{metadata: {namespace: shop, name: db}, spec: {nodes: [w1]}, status: " + status + "}",
-                ResourceGroup.class);
-
-        assertThat(new CachingReader(mode, group.cache, group.shared).groupRecord(owner, "record").isPresent())
-                .isEqualTo(found);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true, a/b", "false, quorate.io/stop-proof"})
-    void the_record_of_a_new_group_is_read_if_the_group_is_deleted_or_a_pod_is_held(boolean deleted, String finalizer) {
-        var owner = Manifests.read("{metadata: {namespace: shop, name: db}, spec: {nodes: [w1]}}", ResourceGroup.class);
-        owner.getMetadata().setDeletionTimestamp(deleted ? "2026-01-01T00:00:00Z" : null);
-        client.pods().inNamespace("shop").withName("db-0")
-                .edit(p -> p.edit().editMetadata().withFinalizers(finalizer).endMetadata().build());
-
-        assertThat(new CachingReader(ReadMode.LIVE_AFTER_EVENT, group.cache, group.shared).groupRecord(owner, "record"))
-                .isPresent();
-    }
-
-    @ParameterizedTest
     @CsvSource({"false, 0", "true, 1"})
     void a_workload_is_read_live_if_the_informer_lags_behind_its_pods(boolean podAdded, int requests) {
         client.resource("""
@@ -250,7 +223,7 @@ class CachingReaderTest {
         group.readAll();
         group.cache.endLive(true);
 
-        group.cache.settle();
+        group.cache.endLive(false);
 
         assertThat(group.cache.results().findPod("shop", "db-0")).isEmpty();
         assertThat(group.cache.tryResumeLive(_ -> false)).isFalse();

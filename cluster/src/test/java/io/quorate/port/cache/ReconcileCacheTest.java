@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.quorate.api.v1alpha1.NodeFence;
 import java.time.Duration;
 import java.util.List;
@@ -49,24 +48,6 @@ class ReconcileCacheTest {
 
         assertThat(read(new Node(), "2")).isEqualTo("2");
         assertThat(cache.freshness()).isEqualTo(new Freshness(5, 5));
-    }
-
-    @Test
-    void a_live_pass_reuses_the_results_of_the_cached_pass_just_before_it() {
-        cache.endLive(false);
-        nanoTime.set(5);
-        cache.beginCachedPass();
-        assertThat(read(new StatefulSet(), "1")).isEqualTo("1");
-        nanoTime.set(6);
-        cache.beginLiveAfterEvent();
-        assertThat(cache.mode()).isEqualTo(ReadMode.LIVE_AFTER_EVENT);
-        assertThat(read(new StatefulSet(), "2")).isEqualTo("1");
-        assertThat(cache.freshness().nodes()).as("the pass is as old as the cached pass").isEqualTo(5);
-
-        cache.endLive(false);
-        cache.beginCachedPass();
-        cache.beginLiveAfterEvent();
-        assertThat(read(new StatefulSet(), "3")).as("results of earlier cached passes are not reused").isEqualTo("3");
     }
 
     @Test
