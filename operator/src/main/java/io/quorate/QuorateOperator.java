@@ -30,11 +30,9 @@ import io.quorate.port.objects.OperatorScope;
 import io.quorate.reconcile.AgentCoordinator;
 import io.quorate.reconcile.FencingMethodReconciler;
 import io.quorate.reconcile.FinalizerErrorReporter;
-import io.quorate.reconcile.GroupEvaluator;
 import io.quorate.reconcile.GroupLoop;
 import io.quorate.reconcile.GroupReconciler;
 import io.quorate.reconcile.NodeFenceReconciler;
-import io.quorate.reconcile.ReconcileFailures;
 import io.quorate.reconcile.RelocationReconciler;
 import io.quorate.record.ClusterRecords;
 import io.quorate.record.GroupRecords;
@@ -79,7 +77,7 @@ public final class QuorateOperator implements AutoCloseable {
     private final EventSources eventSources;
     private final Heartbeats heartbeats;
     private final SharedReads reads;
-    private final ReconcileFailures failures = new ReconcileFailures(System::nanoTime);
+    private final GroupLoop loop;
     /** The lead is lost, a kind of object cannot be listened to any more, or it was closed. */
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Optional<AgentCoordinator> agents;
@@ -136,12 +134,9 @@ public final class QuorateOperator implements AutoCloseable {
         var fences = new NodeFenceReconciler(api, new FenceReading(api, clock, heartbeats, settings.nodeDownAfter(),
                 new BrakeReading(settings.fenceShare(), eventSources::nodes)), fencing, events, clock,
                 settings.namespace(), eventSources::cache);
-        var loop = new GroupLoop(
-                new GroupEvaluator(reads, observer, reporter, System::nanoTime, heartbeats::sighted,
-                        new Semaphore(LOOKS, true)),
-                new Actor(api, groupRecords, nodeRecords, settings.namespace(), clock, said), reporter, events, fences,
-                agents, failures);
-        var reconciler = new GroupReconciler(loop, reporter, eventSources, api::release);
+        loop = new GroupLoop(reads, observer, new Actor(api, groupRecords, nodeRecords, namespace, clock, said),
+                reporter, events, fences, agents, heartbeats, new Semaphore(LOOKS, true));
+        var reconciler = new GroupReconciler(loop, eventSources, api::release);
         operator.register(fences);
         operator.register(new FencingMethodReconciler(api, fencing, events, clock, settings.namespace(),
                 eventSources::nodes, eventSources::forFencingMethods));
@@ -210,9 +205,7 @@ public final class QuorateOperator implements AutoCloseable {
 
     /** Returns the groups that have waited too long for a successful reconciliation. */
     List<ResourceGroup> failingGroups() {
-        return groups().stream()
-                .filter(g -> failures.isOverdue(g.getMetadata().getNamespace() + "/" + g.getMetadata().getName()))
-                .toList();
+        return groups().stream().filter(loop::isOverdue).toList();
     }
 
     /** Those that it could have nodes fenced with, as last heard; none while it stands by. */

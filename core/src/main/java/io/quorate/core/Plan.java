@@ -19,10 +19,4 @@ public record Plan(List<Step> steps, List<Refusal> refusals, Report report, Opti
         steps = List.copyOf(steps);
         refusals = List.copyOf(refusals);
     }
-
-    /** The same, looked at again in this time at the latest. */
-    public Plan within(Duration time) {
-        return new Plan(steps, refusals, report, Optional.of(lookAgain.filter(t -> t.compareTo(time) < 0).orElse(time)),
-                released);
-    }
 }

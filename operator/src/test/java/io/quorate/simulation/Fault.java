@@ -29,5 +29,9 @@ enum Fault {
     /** The node of a group that was ready to fail over lost power. */
     PROMISED_FAILOVER,
     /** A group with {@code spec.owners} changed its list. */
-    OWNER_REPLACED
+    OWNER_REPLACED,
+    /** A plan left out a step that kept failing. */
+    STEP_SKIPPED,
+    /** A plan used a default for a read that kept failing. */
+    READ_REPLACED
 }

@@ -161,7 +161,7 @@ final class Recovery {
             return;
         }
         for (var steps = 0; steps < 80; steps++) {
-            if (!operator.goOn(group)) {
+            if (!operator.advance(group)) {
                 return;
             }
         }

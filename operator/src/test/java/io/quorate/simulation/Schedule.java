@@ -4,8 +4,10 @@ import io.quorate.core.voting.VotingConfig;
 import io.quorate.port.ApiException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -16,6 +18,7 @@ final class Schedule {
 
     private static final int MOST_EVENTS = 160;
     private static final int DEPTH = 2;
+    private static final int RECURRING_ERRORS = 8;
 
     final World world;
     private final Random random;
@@ -23,6 +26,7 @@ final class Schedule {
     private final SimulatedOperator[] operators = new SimulatedOperator[2];
     private final Set<String> cutOff = new HashSet<>();
     private final Set<String> stalled = new HashSet<>();
+    private final Map<String, Integer> errorsLeft = new HashMap<>();
     private final List<Late> inFlight = new ArrayList<>();
     /** Negative seeds have groups with {@code spec.owners}, in a pool that changes. */
     private final boolean pooled;
@@ -79,7 +83,7 @@ final class Schedule {
         var self = new SimulatedOperator[1];
         self[0] = new SimulatedOperator(name, world, clock, new Connection.Fate() {
             @Override
-            public void before(String what) { Schedule.this.before(self[0]); }
+            public void before(String what) { Schedule.this.before(self[0], what); }
 
             @Override
             public void after() { Schedule.this.heldUp(self[0], 60); }
@@ -113,11 +117,19 @@ final class Schedule {
     }
 
     /** Between any two calls of an operator everything else may go on, or its process may end. */
-    private void before(SimulatedOperator operator) {
+    private void before(SimulatedOperator operator, String request) {
         heldUp(operator, 20);
-        if (!over && (cutOff.contains(operator.name) || random.nextInt(150) == 0)) {
+        if (!over && (cutOff.contains(operator.name) || fails(request))) {
             throw Connection.noAnswer();
         }
+    }
+
+    /** Some errors recur often enough for the operator to work around them. */
+    private boolean fails(String request) {
+        if (random.nextInt(200) == 0) {
+            errorsLeft.put(request, random.nextInt(3) == 0 ? RECURRING_ERRORS : 1);
+        }
+        return errorsLeft.computeIfPresent(request, (_, left) -> left == 0 ? null : left - 1) != null;
     }
 
     private void carry(Look look, String what, Runnable write) {
@@ -175,7 +187,6 @@ final class Schedule {
         cutOff.clear();
         inFlight.forEach(this::deliver);
         operators[1].killed = true;
-        operators[0].rest();
         new Recovery(world, people, operators[0]).run();
     }
 
@@ -229,7 +240,7 @@ final class Schedule {
         }
         var group = groups.get(random.nextInt(groups.size()));
         for (var left = random.nextInt(10); left >= 0; left--) {
-            if (!operator.goOn(group)) {
+            if (!operator.advance(group)) {
                 return;
             }
         }
@@ -267,14 +278,15 @@ final class Schedule {
             for (var operator : watching()) {
                 List.copyOf(world.server.fences.keySet()).forEach(operator::fence);
                 List.copyOf(world.server.groups.keySet()).stream()
-                        .filter(g -> operator.queue.isDue(g)).forEach(g -> work(operator, g));
+                        .filter(g -> operator.queue.isDue(g) || operator.isReconciling(g))
+                        .forEach(g -> work(operator, g));
             }
         }
         depth = 0;
     }
 
     private static void work(SimulatedOperator operator, String group) {
-        for (var left = 20; left > 0 && operator.goOn(group); left--) {
+        for (var left = 20; left > 0 && operator.advance(group); left--) {
             // One step after the other.
         }
     }

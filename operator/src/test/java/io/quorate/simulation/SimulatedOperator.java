@@ -6,31 +6,25 @@ import io.quorate.agents.AgentRegistry;
 import io.quorate.agents.AgentSyncHandler;
 import io.quorate.core.report.Report;
 import io.quorate.core.state.Agents;
-import io.quorate.core.state.Recorded;
 import io.quorate.core.step.FailedSteps;
 import io.quorate.core.step.Step;
-import io.quorate.observe.Observation;
 import io.quorate.observe.Observer;
-import io.quorate.observe.OptionalReads;
 import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.observe.node.BrakeReading;
 import io.quorate.observe.node.FenceReading;
 import io.quorate.observe.workload.SharedVolumes;
 import io.quorate.port.ApiException;
-import io.quorate.port.cache.CachingApi;
-import io.quorate.port.cache.ReadMode;
 import io.quorate.port.cache.SharedReads;
-import io.quorate.reconcile.GroupEvaluator;
+import io.quorate.reconcile.Evaluation;
 import io.quorate.reconcile.GroupLoop;
 import io.quorate.reconcile.NodeFenceReconciler;
-import io.quorate.reconcile.ReconcileFailures;
+import io.quorate.reconcile.Progress;
+import io.quorate.reconcile.Reconciliation;
 import io.quorate.record.GroupRecords;
 import io.quorate.record.NodeRecords;
 import io.quorate.report.Events;
 import io.quorate.report.Reporter;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,26 +34,23 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 
 /**
- * One operator's process, made of the real parts: from its start until it is killed. What it has in memory dies with
- * it. Each group is looked after by itself, one thing at a time, as {@code GroupReconciler} does.
+ * One operator process, made of the product's classes, from its start until it is killed. This class takes the place of the operator SDK:
+ * it begins reconciliations, advances them when the schedule says so, and requeues the groups.
  */
 final class SimulatedOperator {
 
     static final Duration DOWN_AFTER = Duration.ofSeconds(20);
-    /** As {@code GroupReconciler} looks at a group that is being deleted. */
-    private static final Duration CLEANUP = Duration.ofSeconds(15);
+    /** The first retry interval of {@code GroupReconciler}. */
+    private static final Duration RETRY = Duration.ofMillis(500);
 
-    /** Where it stands with one group. */
-    private static final class Work {
+    /** The thread that reconciles one group. */
+    private static final class Worker {
+        /** Whether an advance is waiting for a request, during which other events happen. */
         boolean busy;
+        /** Null between two reconciliations. */
+        Reconciliation reconciliation;
         Look look;
-        Observation seen;
-        private CachingApi api;
-        Report report;
-        final Deque<Step> pending = new ArrayDeque<>();
-        /** Unlike {@code GroupLoop}, the simulation works around errors from the first one on, so that this happens often. */
-        boolean failing;
-        FailedSteps skipped = FailedSteps.NONE;
+        Evaluation latest;
     }
 
     /**
@@ -84,14 +75,11 @@ final class SimulatedOperator {
     private final World world;
     private final Connection connection;
     private final SharedReads reads;
-    private final GroupEvaluator looks;
-    private final Actor actor;
-    private final Reporter reporter;
     private final NodeFenceReconciler fences;
     private final GroupLoop loop;
     private final Optional<AgentRegistry> book;
     private final Set<String> busyFences = new HashSet<>();
-    private final Map<String, Work> work = new HashMap<>();
+    private final Map<String, Worker> workers = new HashMap<>();
 
     SimulatedOperator(String name, World world, OperatorClock clock, Connection.Fate fate) {
         this.name = name;
@@ -108,16 +96,15 @@ final class SimulatedOperator {
         var nodeRecords = new NodeRecords(connection, World.SYSTEM);
         var observer = new Observer(connection, clock, heartbeats, groupRecords, nodeRecords, Set.of(Shapes.KUBELET),
                 DOWN_AFTER, informers::hasRelocations, informers::remediation, agents, SharedVolumes.DEFAULT);
-        actor = new Actor(connection, groupRecords, nodeRecords, World.SYSTEM, clock, agents);
+        var actor = new Actor(connection, groupRecords, nodeRecords, World.SYSTEM, clock, agents);
         var events = new Events(connection, clock);
-        reporter = new Reporter(connection, clock, events);
-        looks = new GroupEvaluator(reads, observer, reporter, clock::nanoTime, heartbeats::sighted,
-                new Semaphore(Integer.MAX_VALUE));
+        var reporter = new Reporter(connection, clock, events);
         fences = new NodeFenceReconciler(connection, new FenceReading(connection, clock, heartbeats, DOWN_AFTER,
                 new BrakeReading(100, List::of)),
                 new FenceActor(connection, World.SYSTEM, heartbeats::silent), events, clock, World.SYSTEM,
                 () -> informers);
-        loop = new GroupLoop(looks, actor, reporter, events, fences, book, new ReconcileFailures(clock::nanoTime));
+        loop = new GroupLoop(reads, observer, actor, reporter, events, fences, book, heartbeats,
+                new Semaphore(Integer.MAX_VALUE));
     }
 
     private SharedReads reads() { return reads; }
@@ -127,8 +114,11 @@ final class SimulatedOperator {
         return new SimulatedLeader(world, book.orElseThrow(), queue, informers);
     }
 
-    /** What it said of the group last. */
-    Report report(String group) { return work(group).report; }
+    /** Returns the report of the group's latest plan, or null if there was none. */
+    Report report(String group) {
+        var latest = worker(group).latest;
+        return latest == null ? null : latest.plan().report();
+    }
 
     /** It reads a node's Lease, or is told of it. An answer that another one has overtaken says nothing. */
     void read(String node, long renewedAt, long now) {
@@ -152,53 +142,90 @@ final class SimulatedOperator {
         return late;
     }
 
-    private Work work(String group) { return work.computeIfAbsent(group, g -> new Work()); }
+    private Worker worker(String group) { return workers.computeIfAbsent(group, _ -> new Worker()); }
 
-    /** Forgets what it was about to do; everything is decided again. */
-    void rest() {
-        work.values().forEach(w -> w.pending.clear());
-    }
-
-    /** One thing for one group: a look, or the next step of what was decided on. Returns whether there may be more. */
-    boolean goOn(String group) {
-        var w = work(group);
-        if (killed || w.busy) {
+    /** Advances the group's reconciliation once, and begins one if there is none. Returns whether work is left, or a retry. */
+    boolean advance(String group) {
+        var worker = worker(group);
+        if (killed || worker.busy || !world.server.groups.containsKey(group)) {
             return false;
         }
+        if (worker.reconciliation == null) {
+            queue.remove(group);
+            worker.reconciliation = loop.begin(world.server.groups.get(group));
+        }
+        if (!worker.reconciliation.reusesReads()) {
+            worker.look = world.look(this, group);
+        }
+        informers.capture();
         var before = connection.look;
-        w.busy = true;
+        connection.look = worker.look;
+        worker.busy = true;
         try {
-            if (w.look == null || w.pending.isEmpty() && !looks.isInLivePass(World.NAMESPACE, group)) {
-                w.look = world.look(this, group);
-            }
-            connection.look = w.look;
-            return looks.reconcile(World.NAMESPACE, group, () -> w.pending.isEmpty() ? look(w, group) : act(w, group));
+            return onProgress(group, worker, worker.reconciliation.advance());
         } catch (ApiException e) {
             world.tell(() -> name + ": " + group + ": " + e.getMessage());
-            w.failing = true;
-            w.pending.clear();
-            looks.discardUnfinishedPass(World.NAMESPACE, group);
-            queue.add(group);
+            end(group, Optional.of(RETRY));
             return true;
         } catch (Connection.Killed e) {
             return false;
         } finally {
-            w.busy = false;
+            worker.busy = false;
             connection.look = before;
         }
     }
 
-    /** Plans a group as the periodic reconciliation does: from the caches, and with all unwatched objects read again. */
-    void resync(String group) {
-        looks.forget(World.NAMESPACE, group);
-        goOn(group);
+    private boolean onProgress(String group, Worker worker, Progress progress) {
+        switch (progress) {
+            case Progress.Planned(var evaluation, var skipped) -> {
+                worker.latest = evaluation;
+                var skips = !skipped.equals(FailedSteps.NONE);
+                if (skips) {
+                    world.occurred.add(Fault.STEP_SKIPPED);
+                }
+                evaluation.readError().ifPresent(_ -> world.occurred.add(Fault.READ_REPLACED));
+                world.suspension.judge(evaluation.plan(), evaluation.observation(), worker.look, skips);
+            }
+            case Progress.Stepped(var step, var applied) -> world.tell(() -> name
+                    + (applied ? " does " : " is refused ") + words(step) + " for " + group + ": " + step.reason());
+            case Progress.Done done -> {
+                end(group, done.requeueAfter());
+                if (done.outcome() == Progress.Outcome.RELEASED) {
+                    world.groups.released(worker.latest.observation().group());
+                }
+                return done.outcome() == Progress.Outcome.UNFINISHED;
+            }
+        }
+        return true;
     }
 
-    boolean hasPendingSteps(String group) { return !work(group).pending.isEmpty(); }
+    private void end(String group, Optional<Duration> requeueAfter) {
+        worker(group).reconciliation = null;
+        queue.schedule(group, requeueAfter, WorkQueue.GROUP_RESYNC);
+    }
 
-    /** What it is about to do for a group, for people. */
-    String pending(String group) {
-        return work(group).pending.toString();
+    boolean isReconciling(String group) { return worker(group).reconciliation != null; }
+
+    /** Runs one reconciliation to its end. */
+    void reconcile(String group) {
+        while (advance(group) && isReconciling(group)) {
+            // Nothing happens between two advances.
+        }
+    }
+
+    /** Plans a group as the periodic reconciliation does, with all unwatched objects read again. Writes the status, but applies no step. */
+    void resync(String group) {
+        loop.forget(world.server.groups.get(group));
+        if (advance(group) && !hasPendingSteps(group)) {
+            advance(group);
+        }
+    }
+
+    boolean hasPendingSteps(String group) { return !pending(group).isEmpty(); }
+
+    /** Returns the steps of the group's latest plan. */
+    List<Step> pending(String group) {
+        return worker(group).latest.plan().steps();
     }
 
     /** One look at a fence, after which it does what it has written down. */
@@ -219,102 +246,6 @@ final class SimulatedOperator {
         } finally {
             busyFences.remove(name);
             connection.look = before;
-        }
-    }
-
-    private boolean look(Work w, String group) {
-        queue.remove(group);
-        informers.capture();
-        var optional = new OptionalReads(w.failing);
-        var decided = looks.evaluate(World.NAMESPACE, group, new GroupEvaluator.Tolerance(optional, w.skipped));
-        if (decided.isEmpty()) {
-            return false;
-        }
-        var plan = decided.get().plan();
-        world.suspension.judge(plan, decided.get().observation(), w.look, !w.skipped.equals(FailedSteps.NONE));
-        if (decided.get().observation().state().recorded() instanceof Recorded.Present(var record, var _)) {
-            book.ifPresent(b -> b.updateGroup(decided.get().observation().state().declared(), record));
-        }
-        w.report = plan.report();
-        w.api = decided.get().api();
-        w.seen = decided.get().observation();
-        w.pending.addAll(plan.steps());
-        if (!plan.steps().isEmpty()) {
-            // The real reconciler does not return before it has planned again.
-            queue.add(group);
-            return true;
-        }
-        queue.schedule(group, Groups.deleting(w.seen.group())
-                ? plan.lookAgain().or(() -> Optional.of(CLEANUP))
-                : plan.lookAgain(), WorkQueue.GROUP_RESYNC);
-        w.failing = optional.error().isPresent() || !w.skipped.equals(FailedSteps.NONE);
-        w.skipped = FailedSteps.NONE;
-        if (w.failing) {
-            queue.add(group);
-        }
-        if (plan.released()) {
-            book.ifPresent(b -> b.removeGroup(w.seen.group().getMetadata().getUid()));
-            world.groups.released(w.seen.group());
-        } else {
-            tell(plan.report(), w.seen, w.api);
-        }
-        fences.waits(group, plan.report().fences());
-        if (!decided.get().mode().isCached()) {
-            plan.report().fences().stream()
-                    .filter(f -> decided.get().mode() == ReadMode.LIVE || informers.nodeFence(f).isPresent())
-                    .forEach(this::fence);
-        }
-        return false;
-    }
-
-    /** As the reconciler does: a status outrun is written anew after the next look. */
-    private void tell(Report report, Observation seen, CachingApi api) {
-        try {
-            reporter.using(api).tell(report, seen);
-        } catch (ApiException e) {
-            if (e.code() != 409 && e.code() != 404) {
-                throw e;
-            }
-            queue.add(seen.group().getMetadata().getName());
-        }
-    }
-
-    private boolean act(Work w, String group) {
-        var step = w.pending.removeFirst();
-        var taken = take(w, step);
-        world.tell(() -> name + (taken ? " does " : " is refused ") + words(step) + " for " + w.look.group() + ": "
-                + step.reason());
-        if (!taken) {
-            w.pending.clear();
-            looks.onConflict(World.NAMESPACE, group, step);
-        }
-        return true;
-    }
-
-    private boolean take(Work w, Step step) {
-        try {
-            return actor.using(w.api).take(step, w.seen);
-        } catch (ApiException e) {
-            w.skipped = w.skipped.with(step).orElse(FailedSteps.NONE);
-            throw e;
-        }
-    }
-
-    /** Reconciles a group with the operator's real loop, which nothing interrupts. An error queues the group again. */
-    void reconcile(String group) {
-        queue.remove(group);
-        informers.capture();
-        connection.look = world.look(this, group);
-        try {
-            var declared = world.server.groups.get(group);
-            loop.run(declared).ifPresentOrElse(plan -> {
-                queue.schedule(group, plan.lookAgain(), WorkQueue.GROUP_RESYNC);
-                if (plan.released()) {
-                    world.groups.released(declared);
-                }
-            }, () -> queue.add(group));
-        } catch (ApiException e) {
-            queue.schedule(group, Optional.of(Duration.ofSeconds(2)), WorkQueue.GROUP_RESYNC);
         }
     }
 

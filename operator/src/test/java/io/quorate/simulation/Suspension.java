@@ -39,7 +39,7 @@ final class Suspension {
         var spec = seen.group().getSpec();
         if (plan.steps().isEmpty() && !skipsSteps
                 && plan.report().condition(ConditionType.Quorate).answer() == Answer.FALSE
-                && spec.quorum().onLoss() == OnLoss.Suspend && spec.run() != RunPolicy.Paused
+                && (spec.quorum() == null || spec.quorum().onLoss() == OnLoss.Suspend) && spec.run() != RunPolicy.Paused
                 && !Groups.deleting(seen.group())
                 && !UNTOUCHED.contains(plan.report().condition(ConditionType.Stalled).reason())) {
             stopping(seen, look);

@@ -19,8 +19,8 @@
 - {rule: a cached pass sees the operator's own writes, file: port/cache/OwnWrites.java, find: "if (written != null && ObjectVersions.isNewer(written, cached))", replace: "if (false)"}
 - {rule: workloads are read again when the group has other pods, file: port/cache/ReadResults.java, find: "if (!uids.equals(groupPodUids)) {", replace: "if (false) {"}
 - {rule: a resumed live pass reads the pods again, file: port/cache/ReadResults.java, find: "(e.getKey().is(Pod.class) ||", replace: "("}
-- {rule: a delayed live pass expires, file: port/cache/ReconcileCache.java, find: "return nanoTime.getAsLong() - livePassStartedAt > LIVE_PASS_TIMEOUT.toNanos();", replace: "return false;"}
-- {rule: an expired live pass is not resumed, file: port/cache/ReconcileCache.java, find: "|| isLivePassExpired()", replace: ""}
+- {rule: a delayed live pass expires, file: port/cache/ReconcileCache.java, find: "&& nanoTime.getAsLong() - livePassExpiry.getAsLong() <= 0", replace: ""}
+- {rule: an expired live pass is not resumed, file: port/cache/ReconcileCache.java, find: "if (!hasLivePass())", replace: "if (livePassExpiry.isEmpty())"}
 - {rule: a new live pass discards earlier results, file: port/cache/ReconcileCache.java, find: "results.clear(); ownWrites.clear();", replace: "ownWrites.clear();"}
 - {rule: a resumed live pass reads changed objects again, file: port/cache/ReconcileCache.java, find: "results.invalidateChanged(hasChanged);", replace: ""}
 - {rule: a shared fence list is newer than the created fence, file: port/cache/ReconcileCache.java, find: "freshness = freshness.withFences(nanoTime.getAsLong());", replace: ""}

@@ -4,14 +4,6 @@
 - {rule: a fence is planned from the cache only while its attempt is in progress, file: reconcile/CachedFenceEvaluator.java, find: "if (!IN_PROGRESS.contains(state.answer().kind())) {", replace: "if (false) {"}
 - {rule: the Lease of a node that may still be alive is read live for its fence, file: reconcile/CachedFenceEvaluator.java, find: "return needsLeaseRead || state.over()", replace: "return state.over()"}
 - {rule: a pending taint change makes a fence read live, file: reconcile/CachedFenceEvaluator.java, find: "|| reader.taint(state, plan, node, methods) != FenceTaint.NOTHING", replace: ""}
-- {rule: a retry discards the reads of an unfinished live pass, file: reconcile/GroupEvaluator.java, find: "if (isInLivePass(namespace, name)) {", replace: "if (false) {"}
-- {rule: an expired live pass is not continued, file: reconcile/GroupEvaluator.java, find: "else if (group.cache.isLivePassExpired())", replace: "else if (false)"}
-- {rule: a conflict begins a new live pass, file: reconcile/GroupEvaluator.java, find: "tracked(namespace, name).cache.beginLive();", replace: ""}
-- {rule: steps are planned from live reads, file: reconcile/GroupEvaluator.java, find: "s instanceof Step.WriteRecord w && w.change() == Change.Started", replace: "true"}
-- {rule: a group is released only from live reads, file: reconcile/GroupEvaluator.java, find: "!plan.released() &&", replace: ""}
-- {rule: a suspension is reported only from live reads, file: reconcile/GroupEvaluator.java, find: "plan.report().condition(ConditionType.Suspended).answer() != Report.Answer.TRUE", replace: "true"}
-- {rule: a waiting group gets a live pass when it is due, file: reconcile/GroupEvaluator.java, find: "var overdue = group.requeue == Requeue.WAITING &&", replace: "var overdue = false &&"}
-- {rule: events do not postpone the requeue, file: reconcile/GroupEvaluator.java, find: "requested - deadline < 0 ? requested : deadline;", replace: "requested;"}
 - {rule: what no group waits for is not fenced, file: reconcile/NodeFenceReconciler.java, find: ".anyMatch(t -> !t.plus(LATELY).isBefore(now));", replace: ".anyMatch(t -> true);"}
 - {rule: a group that has its proof waits no more, file: reconcile/NodeFenceReconciler.java, find: "? NOBODY : group", replace: "? NOBODY : NOBODY"}
 - {rule: a node that is back is not fenced after a start either, file: reconcile/NodeFenceReconciler.java, find: "&& !FencePlanner.back(seen)", replace: ""}
@@ -27,3 +19,26 @@
 - {rule: a fence that was decided is not taken up at a start, file: reconcile/NodeFenceReconciler.java, find: "waiting.orElse(false)", replace: "waiting.orElse(true)"}
 - {rule: what may yet fence the node is taken back once something else does, file: reconcile/NodeFenceReconciler.java, find: "over || !plan.hopesFor(a)", replace: "over"}
 - {rule: what another fence has proven counts as it is now, file: reconcile/NodeFenceReconciler.java, find: "Fences.serves(f, fence)", replace: "false"}
+- {rule: a retry discards the reads of an unfinished live pass, file: reconcile/Reconciliation.java, find: "plans > 0 && tracked.cache.isInLivePass()", replace: "tracked.cache.isInLivePass()"}
+- {rule: an expired live pass is not continued, file: reconcile/Reconciliation.java, find: "if (!reusesReads()) {", replace: "if (plans == 0) {"}
+- {rule: a conflict begins a new live pass, file: reconcile/Reconciliation.java, find: "if (!(step instanceof Step.WriteNodeRecord)) {", replace: "if (false) {"}
+- {rule: a conflict discards the remaining steps, file: reconcile/Reconciliation.java, find: "pending.clear();", replace: ""}
+- {rule: steps are planned from live reads, file: reconcile/Reconciliation.java, find: "s instanceof Step.WriteRecord w && w.change() == Change.Started", replace: "true"}
+- {rule: a group is released only from live reads, file: reconcile/Reconciliation.java, find: "!plan.released() &&", replace: ""}
+- {rule: a suspension is reported only from live reads, file: reconcile/Reconciliation.java, find: "plan.report().condition(ConditionType.Suspended).answer() != Report.Answer.TRUE", replace: "true"}
+- {rule: a waiting group gets a live pass when it is due, file: reconcile/Reconciliation.java, find: "due.equals(Optional.of(Requeue.WAITING))", replace: "false"}
+- {rule: events do not postpone the requeue, file: reconcile/Reconciliation.java, find: "cached.get(), due.isPresent()", replace: "cached.get(), true"}
+- {rule: a reconciliation has a limited number of plans, file: reconcile/Reconciliation.java, find: "plans < MAX_PLANS", replace: "true"}
+- {rule: a step is skipped only if its error persists, file: reconcile/Reconciliation.java, find: "!failure.error().refused() && !tracked.failures.isPersistent()", replace: "false"}
+- {rule: a step that keeps failing is skipped, file: reconcile/Reconciliation.java, find: "skipped = more.get();", replace: ""}
+- {rule: a rejected step is reported, file: reconcile/Reconciliation.java, find: "writeStatus(); throw", replace: "throw"}
+- {rule: a read is replaced only if its error persists, file: reconcile/Reconciliation.java, find: "new OptionalReads(tracked.failures.isPersistent())", replace: "new OptionalReads(true)"}
+- {rule: an error that was worked around is retried, file: reconcile/Reconciliation.java, find: "throw error.get();", replace: ""}
+- {rule: a status with an error is not postponed, file: reconcile/Reconciliation.java, find: "failed ||", replace: ""}
+- {rule: a change of readiness is not postponed, file: reconcile/Reconciliation.java, find: "|| current.isReady() != Reporter.saysReady(current.observation().group())", replace: ""}
+- {rule: a postponed status requeues the group, file: reconcile/Reconciliation.java, find: "statusDelay, deletion", replace: "deletion"}
+- {rule: a conflict on the status is retried, file: reconcile/Reconciliation.java, find: "if (e.overtaken()) { return UNFINISHED;", replace: "if (e.overtaken()) { return done(Optional.empty());"}
+- {rule: a group that keeps failing says so, file: reconcile/Reconciliation.java, find: "_ -> !reported", replace: "_ -> false"}
+- {rule: a success ends the series of failures, file: reconcile/Reconciliation.java, find: "tracked.failures.onSuccess();", replace: ""}
+- {rule: an urgent status is due at once, file: reconcile/StatusTiming.java, find: "if (urgent)", replace: "if (false)"}
+- {rule: a cached plan needs the record of a group that has an epoch, file: reconcile/Reconciliation.java, find: "&& !lacksRecord", replace: ""}

@@ -7,13 +7,14 @@ import io.quorate.api.v1alpha1.NodeFence;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The read state of one group: its {@link ReadMode}, and the earlier results that are still valid. This class makes the
- * transitions that {@code ReadMode} lists. Not thread-safe; a group is reconciled by one thread at a time.
+ * The read state of one group: its {@link ReadMode}, and the earlier results that are still valid. Not thread-safe; a group is reconciled
+ * by one thread at a time.
  */
 public final class ReconcileCache {
 
@@ -26,7 +27,8 @@ public final class ReconcileCache {
     private final DeletedPods deletedPods = new DeletedPods();
     private ReadMode mode;
     private Freshness freshness;
-    private long livePassStartedAt;
+    /** When the live pass whose results are kept expires. In a cached pass, it is present only if that live pass may be resumed. */
+    private OptionalLong livePassExpiry;
 
     /**
      * Creates an empty cache in mode {@link ReadMode#LIVE}.
@@ -40,9 +42,13 @@ public final class ReconcileCache {
 
     public ReadMode mode() { return mode; }
 
-    /** Returns whether the latest live pass began too long ago to be continued. */
-    public boolean isLivePassExpired() {
-        return nanoTime.getAsLong() - livePassStartedAt > LIVE_PASS_TIMEOUT.toNanos();
+    /** Returns whether a live pass is in progress and has not expired. */
+    public boolean isInLivePass() {
+        return !mode.isCached() && hasLivePass();
+    }
+
+    private boolean hasLivePass() {
+        return livePassExpiry.isPresent() && nanoTime.getAsLong() - livePassExpiry.getAsLong() <= 0;
     }
 
     /** Begins a live pass that reads everything again. */
@@ -50,8 +56,9 @@ public final class ReconcileCache {
         results.clear();
         ownWrites.clear();
         mode = ReadMode.LIVE;
-        livePassStartedAt = nanoTime.getAsLong();
-        freshness = new Freshness(livePassStartedAt, livePassStartedAt);
+        var now = nanoTime.getAsLong();
+        livePassExpiry = OptionalLong.of(now + LIVE_PASS_TIMEOUT.toNanos());
+        freshness = new Freshness(now, now);
     }
 
     /** Begins a live pass because a cached pass has found work to do. */
@@ -67,7 +74,7 @@ public final class ReconcileCache {
      * @return whether the pass was resumed
      */
     public boolean tryResumeLive(Predicate<HasMetadata> hasChanged) {
-        if (mode != ReadMode.CACHED_RESUMABLE || isLivePassExpired()) {
+        if (!hasLivePass()) {
             return false;
         }
         results.invalidateChanged(hasChanged);
@@ -76,13 +83,15 @@ public final class ReconcileCache {
     }
 
     /**
-     * Ends the live pass because no step is left. The next pass is a cached one.
+     * Ends the live pass, if there is one, because no step is left. The next pass is a cached one.
      *
      * @param resumable whether more steps are expected soon, for which the live pass may be resumed
      */
     public void endLive(boolean resumable) {
-        mode = resumable && !isLivePassExpired() ? ReadMode.CACHED_RESUMABLE : ReadMode.CACHED;
-        if (mode == ReadMode.CACHED) {
+        mode = ReadMode.CACHED;
+        if (!(resumable && hasLivePass())) {
+            livePassExpiry = OptionalLong.empty();
+            // An idle group would otherwise keep its own copies of its pods and nodes.
             results.invalidate(CacheKey::hasInformer);
         }
     }
@@ -94,7 +103,7 @@ public final class ReconcileCache {
      */
     public void resync(Duration maxAge) {
         results.clear();
-        mode = ReadMode.CACHED;
+        endLive(false);
         freshness = freshness.withNodes(nanoTime.getAsLong() - maxAge.toNanos());
     }
 

@@ -34,9 +34,9 @@ class ReconcileCacheTest {
     @CsvSource({"2, false", "2.1, true"})
     void a_live_pass_expires_after_two_seconds(double seconds, boolean expired) {
         nanoTime.set((long) (seconds * 1e9));
-        assertThat(cache.isLivePassExpired()).isEqualTo(expired);
+        assertThat(cache.isInLivePass()).isEqualTo(!expired);
         cache.beginLive();
-        assertThat(cache.isLivePassExpired()).isFalse();
+        assertThat(cache.isInLivePass()).isTrue();
     }
 
     @Test
@@ -55,7 +55,7 @@ class ReconcileCacheTest {
         read(new Node(), "1");
         read(new ConfigMap(), "1");
         cache.endLive(true);
-        assertThat(cache.mode()).isEqualTo(ReadMode.CACHED_RESUMABLE);
+        assertThat(cache.mode()).isEqualTo(ReadMode.CACHED);
 
         assertThat(cache.tryResumeLive(Node.class::isInstance)).isTrue();
 
