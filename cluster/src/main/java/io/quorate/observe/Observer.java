@@ -162,7 +162,7 @@ public final class Observer {
         var state = new GroupState(now, downAfter, declared, shown(group, recorded.value(), pods),
                 readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights, workloads,
                 new SurroundingsReading(api, readiness, optional).of(group, declared, record, seen.sights.values(),
-                        asked, agents.observations(declared.uid(), record), agents.now(), withAgentVolume(pods),
+                        asked, agents.observations(declared, record), agents.now(), withAgentVolume(pods),
                         shared(api, record, pods, optional), failingWebhook.or(forecast::refusing),
                         ControlPlaneNodes.vital(api.cachedControlPlaneNodes()), forecast.nextPods(), now));
         var complete = declared.pool().isEmpty()

@@ -270,7 +270,7 @@ public final class AgentRegistry implements Agents {
     private boolean hasNewObservations(TrackedGroup group) {
         var uid = group.declared().uid();
         var before = lastObservations.getOrDefault(uid, AgentObservations.NONE);
-        var current = observe(uid, group.record());
+        var current = observe(group.declared(), group.record());
         return !current.equals(before);
     }
 
@@ -286,15 +286,17 @@ public final class AgentRegistry implements Agents {
     }
 
     @Override
-    public synchronized AgentObservations observations(String uid, GroupRecord record) {
+    public synchronized AgentObservations observations(Declaration declared, GroupRecord record) {
+        var uid = declared.uid();
         connectivity.recordReconciliation();
-        var current = observe(uid, record);
+        var current = observe(declared, record);
         lastObservations.put(uid, current);
         current.availability().isolatedNodes().forEach(node -> isolations.recordIsolation(node, uid));
         return current;
     }
 
-    private AgentObservations observe(String uid, GroupRecord record) {
+    private AgentObservations observe(Declaration declared, GroupRecord record) {
+        var uid = declared.uid();
         var active = record.claim().filter(c -> c.epoch() == record.epoch()).map(c -> agents.get(c.node()))
                 .map(state -> state.groups().get(uid));
         var activeConfig = active.flatMap(SyncRequest.GroupState::config).filter(cfg -> cfg.epoch() == record.epoch());
@@ -305,9 +307,8 @@ public final class AgentRegistry implements Agents {
                 .filter(v -> v.isSealQuorum(voter -> connectivity.syncedRecently(voter)
                         && reports(uid, voter, SyncRequest.GroupState::hasFreeVote)))
                 .flatMap(VotingRecord::config);
-        var fresh = Optional.ofNullable(groups.get(uid)).flatMap(g -> timing.flatMap(
-                t -> AssignmentPlanner.freshConfig(g.declared(), record, knownAgents(record.owners().stream()),
-                        activeConfig, t)));
+        var fresh = timing.flatMap(t -> AssignmentPlanner.freshConfig(declared, record,
+                knownAgents(record.owners().stream()), activeConfig, t));
         var unavailable = nodesOf(record).stream().filter(n -> !syncedRecently(n) || !agents.get(n).error().isEmpty())
                 .collect(Collectors.toMap(n -> n, n -> syncedRecently(n) ? agents.get(n).error() : ""));
         var sealed = voting.filter(v -> v.isSealQuorum(voter -> reports(uid, voter, g -> g.sealedEpoch() >= v.epoch())))
@@ -342,7 +343,7 @@ public final class AgentRegistry implements Agents {
                         isolatedNodes(uid, isolated)),
                 pods,
                 new AgentObservations.Voters(activeConfig.flatMap(_ -> withdrawal(uid, record)),
-                        areVotersOutdated(uid, record, activeConfig, active, fresh), fresh, newerEpoch),
+                        areVotersOutdated(declared, record, activeConfig, active, fresh), fresh, newerEpoch),
                 leaseState,
                 new AgentObservations.Seal(config.isPresent()
                         && Optional.ofNullable(groups.get(uid)).flatMap(TrackedGroup::configToSeal).equals(config),
@@ -380,17 +381,16 @@ public final class AgentRegistry implements Agents {
      * Returns whether a new epoch would change the group's voters, turn votes on, or turn them off. Withdrawn votes can
      * resume once the active node reaches its peers, but only under a new epoch.
      */
-    private boolean areVotersOutdated(String uid, GroupRecord record, Optional<VotingConfig> activeConfig,
+    private boolean areVotersOutdated(Declaration declared, GroupRecord record, Optional<VotingConfig> activeConfig,
             Optional<SyncRequest.GroupState> active, Optional<VotingConfig> next) {
+        var uid = declared.uid();
         var canUseVotes = record.withoutVotes()
                 ? active.filter(SyncRequest.GroupState::reachesMajority).isPresent() && connectivity.isBackoffOver(uid)
                 : activeConfig.isPresent();
         if (!canUseVotes || record.claim().map(Claim::node).filter(this::syncedRecently).isEmpty()) {
             return false;
         }
-        var group = Optional.ofNullable(groups.get(uid));
-        if (activeConfig.isPresent()
-                && group.filter(g -> !AssignmentPlanner.usesVotes(g.declared(), record)).isPresent()) {
+        if (activeConfig.isPresent() && !AssignmentPlanner.usesVotes(declared, record)) {
             // The spec no longer allows votes. Without a new epoch, losing the old voters would still freeze the
             // cgroups.
             return true;

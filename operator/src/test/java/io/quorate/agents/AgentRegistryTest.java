@@ -71,7 +71,8 @@ class AgentRegistryTest {
     }
 
     private AgentObservations observe(String given) {
-        return registry.observations(GROUP, ((Recorded.Present) Given.of(given).recorded()).record());
+        var state = Given.of(given);
+        return registry.observations(state.declared(), ((Recorded.Present) state.recorded()).record());
     }
 
     private LongPollSlot.Snapshot assignmentsOf(int node) throws InterruptedException {
@@ -555,6 +556,13 @@ class AgentRegistryTest {
 
         assertThat(sync(2, List.of(voterState(true, 0)))).as("the group is enqueued").isNotEmpty();
         assertThat(observe(withVotes).availability().isolatedNodes()).containsExactly("w1");
+    }
+
+    @Test
+    void first_plan_of_a_new_leader_knows_that_the_group_uses_votes() {
+        Stream.of(1, 2, 3).forEach(this::sync);
+
+        assertThat(observe(AssignmentPlannerTest.RUNNING).voters().freshConfig()).contains(CONFIG);
     }
 
     /** A voter that does not sync may have granted its vote since its last report. */

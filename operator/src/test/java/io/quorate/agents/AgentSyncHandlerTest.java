@@ -179,7 +179,7 @@ class AgentSyncHandlerTest {
                 r -> assertThat(r.body()).contains("10.0.0.1", "10.0.0.2", "both use the node name w1"));
         assertThat(registry.await("w1", "", Duration.ZERO).assignments().get("group-uid").peers())
                 .containsOnlyKeys(new Member("w1", 1));
-        assertThat(registry.observations("group-uid", GroupRecord.EMPTY.withOwners(List.of("w1"))).availability()
+        assertThat(registry.observations(Given.of(AssignmentPlannerTest.RUNNING).declared(), GroupRecord.EMPTY.withOwners(List.of("w1"))).availability()
                 .unavailable()
                 .get("w1"))
                 .contains("both use the node name w1");

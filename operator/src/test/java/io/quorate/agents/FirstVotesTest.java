@@ -73,10 +73,10 @@ class FirstVotesTest {
         sync(4, null, "");
 
         sync(5, null, "w1");
-        assertThat(registry.observations(uid, ofFive).availability().isolatedNodes()).isEmpty();
+        assertThat(registry.observations(state.declared(), ofFive).availability().isolatedNodes()).isEmpty();
 
         sync(5, null, "");
-        assertThat(registry.observations(uid, ofFive).availability().isolatedNodes()).containsExactly("w1");
+        assertThat(registry.observations(state.declared(), ofFive).availability().isolatedNodes()).containsExactly("w1");
     }
 
     private void holderReportsNoLease() {
@@ -96,5 +96,5 @@ class FirstVotesTest {
                 new SyncRequest(node, "10.0.0." + node, 7412, "", List.of(group), null));
     }
 
-    private Set<String> isolatedNodes() { return registry.observations(uid, record).availability().isolatedNodes(); }
+    private Set<String> isolatedNodes() { return registry.observations(state.declared(), record).availability().isolatedNodes(); }
 }

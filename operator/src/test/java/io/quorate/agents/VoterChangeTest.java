@@ -81,5 +81,5 @@ class VoterChangeTest {
                 new SyncRequest(node, "10.0.0." + node, 7412, "", List.of(group), null));
     }
 
-    private AgentObservations observe() { return registry.observations(uid, record); }
+    private AgentObservations observe() { return registry.observations(state.declared(), record); }
 }

@@ -3,6 +3,7 @@ package io.quorate.simulation;
 import io.quorate.agents.AgentRegistry;
 import io.quorate.core.fence.FenceState.Presence;
 import io.quorate.core.record.GroupRecord;
+import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.AgentObservations;
 import io.quorate.core.state.Agents;
 import io.quorate.core.voting.VotingConfig;
@@ -15,8 +16,8 @@ record RemovableAgents(NodeAgents agents, AgentRegistry registry) implements Age
     private Agents source() { return agents.enabled() ? registry : NONE; }
 
     @Override
-    public AgentObservations observations(String groupUid, GroupRecord record) {
-        return source().observations(groupUid, record);
+    public AgentObservations observations(Declaration declared, GroupRecord record) {
+        return source().observations(declared, record);
     }
 
     @Override

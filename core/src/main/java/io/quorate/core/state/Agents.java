@@ -1,6 +1,7 @@
 package io.quorate.core.state;
 
 import io.quorate.core.record.GroupRecord;
+import io.quorate.core.spec.Declaration;
 import io.quorate.core.voting.VotingConfig;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -11,7 +12,7 @@ public interface Agents {
     /** The implementation for an installation without agents. */
     Agents NONE = new Agents() {
         @Override
-        public AgentObservations observations(String groupUid, GroupRecord record) { return AgentObservations.NONE; }
+        public AgentObservations observations(Declaration declared, GroupRecord record) { return AgentObservations.NONE; }
 
         @Override
         public void seal(String groupUid, VotingConfig config) {}
@@ -41,7 +42,7 @@ public interface Agents {
     OptionalLong latestEpoch(String groupUid);
 
     /** Returns the current summary of the reports of the group's agents. */
-    AgentObservations observations(String groupUid, GroupRecord record);
+    AgentObservations observations(Declaration declared, GroupRecord record);
 
     /** Asks the voters to seal the config's epoch. The result appears in later observations. */
     void seal(String groupUid, VotingConfig config);
