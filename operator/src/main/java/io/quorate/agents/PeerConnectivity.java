@@ -62,7 +62,10 @@ final class PeerConnectivity {
         startedAt = clock.get();
     }
 
-    void recordSync(Member agent) { lastSync.put(agent, clock.get()); }
+    void recordSync(Member agent) {
+        lastSync.keySet().removeIf(known -> known.node().equals(agent.node()));
+        lastSync.put(agent, clock.get());
+    }
 
     void recordReconciliation() {
         firstReconciliation = firstReconciliation.or(() -> Optional.of(clock.get()));
@@ -70,7 +73,7 @@ final class PeerConnectivity {
 
     /** Returns whether the agent has not synced, and may still be looking for this operator after a change of leader. */
     boolean awaitsFirstSync(Member agent) {
-        return !lastSync.containsKey(agent) && isNewLeader();
+        return lastSync.keySet().stream().noneMatch(known -> known.node().equals(agent.node())) && isNewLeader();
     }
 
     /** Returns whether some agents may not have found this operator yet. */
@@ -118,7 +121,7 @@ final class PeerConnectivity {
         var since = partition.map(Partition::since).orElse(now);
         var majoritySyncedAt = partition.flatMap(Partition::majoritySyncedAt)
                 .or(() -> Optional.of(now).filter(_ -> config.isMajority(config.voters()
-                        .stream().filter(v -> lastSync.getOrDefault(v, Duration.ZERO).compareTo(since) >= 0)
+                        .stream().filter(v -> lastSync.containsKey(v) && lastSync.get(v).compareTo(since) >= 0)
                         .toList())));
         partitions.put(uid, new Partition(config, since, majoritySyncedAt));
         if (!reachesMajority && majoritySyncedAt.filter(t -> now.minus(t).compareTo(VOTE_ROUND) >= 0).isPresent()) {

@@ -565,6 +565,26 @@ class AgentRegistryTest {
         assertThat(observe(AssignmentPlannerTest.RUNNING).voters().freshConfig()).contains(CONFIG);
     }
 
+    @Test
+    void new_leader_does_not_wait_for_a_voter_that_has_lost_its_disk() {
+        sync(2);
+        registry.recordSync("w3", new SyncRequest(99, "10.0.0.3", 7412, "", List.of(), null));
+
+        assertThat(observe(AssignmentPlannerTest.RUNNING + "  votes: [db-0]").seal().votersConnecting()).isFalse();
+    }
+
+    /** The origin of {@link System#nanoTime} is arbitrary. */
+    @Test
+    void voters_that_never_synced_do_not_count_as_connected_at_a_negative_time() {
+        now = Duration.ofHours(-1);
+        reconcile(AssignmentPlannerTest.RUNNING);
+        sync(1, List.of(partitionedHolderState()));
+        now = now.plusSeconds(1);
+        sync(1, List.of(partitionedHolderState()));
+
+        assertThat(observe(AssignmentPlannerTest.RUNNING).voters().withdrawal()).isEmpty();
+    }
+
     /** A voter that does not sync may have granted its vote since its last report. */
     @Test
     void free_vote_does_not_count_after_the_sync_timeout() {

@@ -39,5 +39,5 @@
 - {rule: a pair key is exclusive only if the peer has it, file: agents/PairKeys.java, find: "hasPairKeys.test(peer)", replace: "true"}
 - {rule: one lost packet does not withdraw the votes, file: agents/PeerConnectivity.java, find: "majoritySyncedAt.filter(t -> now.minus(t).compareTo(VOTE_ROUND) >= 0).isPresent()", replace: "majoritySyncedAt.isPresent()"}
 - {rule: the backoff is reset after a long healthy period, file: agents/PeerConnectivity.java, find: "now.minus(before.since()).compareTo(doubled) >= 0", replace: "false"}
-- {rule: only syncs after the partition began show that the voters are up, file: agents/PeerConnectivity.java, find: ".filter(v -> lastSync.getOrDefault(v, Duration.ZERO).compareTo(since) >= 0)", replace: ""}
+- {rule: only syncs after the partition began show that the voters are up, file: agents/PeerConnectivity.java, find: ".filter(v -> lastSync.containsKey(v) && lastSync.get(v).compareTo(since) >= 0)", replace: ""}
 - {rule: a token is verified only under its own service account, file: agents/TokenVerifier.java, find: ".filter(account::equals)", replace: ""}
