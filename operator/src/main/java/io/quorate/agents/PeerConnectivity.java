@@ -112,7 +112,8 @@ final class PeerConnectivity {
     boolean trackPartition(String uid, VotingConfig config, boolean leaseHeld, boolean heldBefore,
             boolean reachesMajority) {
         var now = clock.get();
-        var partition = Optional.ofNullable(partitions.get(uid)).filter(c -> c.config().equals(config));
+        var partition = Optional.ofNullable(partitions.get(uid)).filter(c -> c.config().equals(config))
+                .filter(c -> now.minus(c.since()).compareTo(SYNC_TIMEOUT) < 0);
         var begins = partition.isEmpty() && (leaseHeld || heldBefore);
         if (leaseHeld && reachesMajority || partition.isEmpty() && !begins || !areVotesEnabled(uid, config.epoch())) {
             partitions.remove(uid);

@@ -585,6 +585,18 @@ class AgentRegistryTest {
         assertThat(observe(AssignmentPlannerTest.RUNNING).voters().withdrawal()).isEmpty();
     }
 
+    @Test
+    void suspected_partition_expires_even_if_no_agent_polls() {
+        reconcile(AssignmentPlannerTest.RUNNING);
+        sync(1, List.of(partitionedHolderState()));
+        sync(2);
+        sync(1, List.of(partitionedHolderState()));
+        now = now.plusMinutes(5);
+        sync(1, List.of(partitionedHolderState()));
+
+        assertThat(observe(AssignmentPlannerTest.RUNNING).voters().withdrawal()).isEmpty();
+    }
+
     /** A voter that does not sync may have granted its vote since its last report. */
     @Test
     void free_vote_does_not_count_after_the_sync_timeout() {
