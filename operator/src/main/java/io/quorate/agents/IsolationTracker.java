@@ -19,11 +19,8 @@ final class IsolationTracker {
     /** How long a node counts as isolated. By then its Node Lease shows whether the node is lost or only its agent is down. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** @param groups the UIDs of the groups whose lease the node has lost */
-    private record Isolation(Duration since, Set<String> groups) {}
-
     private final Supplier<Duration> clock;
-    private final Map<String, Isolation> isolationsByNode = new HashMap<>();
+    private final Map<String, Map<String, Duration>> isolationsByNode = new HashMap<>();
     /** By node and then by group UID, the nodes that have begun to vote for it. */
     private final Map<String, Map<String, Set<String>>> unreportedVotes = new HashMap<>();
 
@@ -45,17 +42,17 @@ final class IsolationTracker {
     }
 
     void recordIsolation(String node, String uid) {
-        isolationsByNode.computeIfAbsent(node, _ -> new Isolation(clock.get(), new HashSet<>())).groups().add(uid);
+        isolationsByNode.computeIfAbsent(node, _ -> new HashMap<>()).putIfAbsent(uid, clock.get());
     }
 
     Set<String> isolatedNodes(String uid) {
-        return isolationsByNode.entrySet().stream().filter(e -> e.getValue().groups().contains(uid))
-                .filter(e -> clock.get().minus(e.getValue().since()).compareTo(TIMEOUT) < 0).map(Map.Entry::getKey)
+        return isolationsByNode.entrySet().stream().filter(e -> e.getValue().containsKey(uid))
+                .filter(e -> clock.get().minus(e.getValue().get(uid)).compareTo(TIMEOUT) < 0).map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
     void forget(String uid) {
-        isolationsByNode.values().forEach(isolation -> isolation.groups().remove(uid));
+        isolationsByNode.values().forEach(isolation -> isolation.remove(uid));
         unreportedVotes.values().forEach(byGroup -> byGroup.remove(uid));
     }
 }

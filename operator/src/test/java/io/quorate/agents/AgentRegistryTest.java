@@ -597,6 +597,24 @@ class AgentRegistryTest {
         assertThat(observe(AssignmentPlannerTest.RUNNING).voters().withdrawal()).isEmpty();
     }
 
+    @Test
+    void isolation_times_out_for_each_group_separately() {
+        now = now.plusSeconds(10);
+        var withVotes = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
+        var inOther = new SyncRequest.GroupState("other-uid", "shop/other", 2, null, false, Set.of(), Set.of(), "", 0,
+                null, Set.of());
+        Stream.of(2, 3).forEach(n -> sync(n, List.of(inOther)));
+        assertThat(observe(withVotes.replace("{nodes", "{uid: other-uid, nodes")).availability().isolatedNodes())
+                .containsExactly("w1");
+
+        now = now.plusMinutes(2);
+        Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
+        observe(withVotes);
+
+        var moved = AssignmentPlannerTest.RUNNING.replace("epoch: 2", "epoch: 3").replace("held w1", "held w2");
+        assertThat(observe(moved).availability().isolatedNodes()).containsExactly("w1");
+    }
+
     /** A voter that does not sync may have granted its vote since its last report. */
     @Test
     void free_vote_does_not_count_after_the_sync_timeout() {
