@@ -34,7 +34,7 @@ public final class Given {
     static final Duration DOWN_AFTER = Duration.ofSeconds(20);
     private static final Set<String> KEYS = Set.of("story", "proves", "group", "nodes", "record", "pods", "workload",
             "workloads", "objects", "sufficient", "window", "groups", "rivals", "relocations", "agents", "shared",
-            "wrong",
+            "reports", "wrong",
             "refusing", "controlPlane", "next", "pool");
 
     private Given() {}
@@ -70,9 +70,14 @@ public final class Given {
                 n -> new GivenNode(n, declared, recorded, Capacity.asked(pods))
                         .read(root.path("nodes").path(n).asText("online"))));
         var told = recorded instanceof Recorded.Present(var record, var _) ? record.epoch() : 0;
-        return new GroupState(NOW, DOWN_AFTER, declared, root.path("group").path("shownEpoch").asLong(told), recorded,
+        var state = new GroupState(NOW, DOWN_AFTER, declared, root.path("group").path("shownEpoch").asLong(told),
+                recorded,
                 nodes, pods, workloads(root, declared),
                 GivenSurroundings.read(root).withPool(GivenPool.read(root.path("pool"), declared, nodes)));
+        return root.has("reports")
+                ? state.with(
+                        state.surroundings().withTestimony(new GivenReports(state, root.get("reports")).observations()))
+                : state;
     }
 
     private static Map<String, Workload> workloads(JsonNode root, Declaration declared) {

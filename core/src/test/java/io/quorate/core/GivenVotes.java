@@ -19,10 +19,12 @@ final class GivenVotes {
 
     private GivenVotes() {}
 
-    /** Returns a config in which all owners vote. Each member's number is taken from its node name. */
+    static Member member(String node) { return new Member(node, Long.parseLong(node.replaceAll("\\D", ""))); }
+
+    /** Returns a config in which all owners vote. */
     static VotingConfig config(long epoch, List<String> owners) {
         return new VotingConfig(epoch,
-                owners.stream().map(n -> new Member(n, Long.parseLong(n.replaceAll("\\D", "")))).toList(),
+                owners.stream().map(GivenVotes::member).toList(),
                 LeaseTiming.of(Duration.ofSeconds(8)));
     }
 

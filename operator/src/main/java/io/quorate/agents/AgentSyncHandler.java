@@ -162,7 +162,7 @@ public final class AgentSyncHandler implements HttpHandler {
         var unassigned = request.groups().stream().filter(g -> !snapshot.assignments().containsKey(g.uid())).toList();
         return SyncResponse.of(localAddress, snapshot.version(), snapshot.assignments().values(),
                 // A node must keep its vote for an epoch until a higher epoch exists. Otherwise it could vote twice.
-                uids(unassigned, g -> leader.registry().epoch(g.uid()).orElse(0) > g.epoch()),
+                uids(unassigned, g -> leader.registry().epoch(g.uid()).orElse(0L) > g.epoch()),
                 uids(unassigned,
                         g -> leader.registry().epoch(g.uid()).isEmpty() && leader.isDeleted(g.name(), g.uid())));
     }

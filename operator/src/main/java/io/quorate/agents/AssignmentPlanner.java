@@ -1,21 +1,16 @@
 package io.quorate.agents;
 
+import io.quorate.core.agents.AgentReport;
+import io.quorate.core.agents.VoterSelection;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Decision;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
-import io.quorate.core.record.VotingRecord;
 import io.quorate.core.spec.Declaration;
-import io.quorate.core.spec.QuorumPolicy;
 import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
 import io.quorate.wire.Assignment;
-import io.quorate.wire.SyncRequest;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,23 +18,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Computes the {@link Assignment} of each of a group's nodes: which nodes vote, and which node runs the group. A group
- * uses votes only if a majority of its nodes can decide which side of a partition continues. Otherwise it runs as it
- * would without agents.
- */
+/** Computes the {@link Assignment} of each of a group's nodes: which nodes vote, and which node runs the group. */
 public final class AssignmentPlanner {
 
     private AssignmentPlanner() {}
-
-    /** The identity and UDP address that an agent last reported. */
-    public record Agent(Member member, InetSocketAddress address) {
-
-        static Agent of(String node, SyncRequest request) {
-            return new Agent(new Member(node, request.number()),
-                    new InetSocketAddress(InetAddress.ofLiteral(request.address()), request.port()));
-        }
-    }
 
     /**
      * Returns the assignments by node name. A node without a known agent gets none.
@@ -51,15 +33,15 @@ public final class AssignmentPlanner {
      * @param epochToSeal the epoch up to which the voters are asked to seal, or 0
      */
     public static Map<String, Assignment> of(Declaration declared, GroupRecord record, String key,
-            Map<String, Agent> agents,
-            Optional<VotingConfig> previous, Optional<LeaseTiming> timing, long epochToSeal) {
+            Map<String, AgentReport> agents, Optional<VotingConfig> previous, Optional<LeaseTiming> timing,
+            long epochToSeal) {
         var runningClaim = record.claim().filter(c -> isRunning(record, c));
         var withdrawn = record.withoutVotes();
         // A seal of the recorded config counts as proof, so that config is assigned until the record withdraws it.
         var recorded = record.currentConfig();
         var config = runningClaim.filter(_ -> !withdrawn).flatMap(_ -> recorded.or(() -> timing
                 .flatMap(t -> previous.filter(cfg -> cfg.epoch() == record.epoch())
-                        .or(() -> freshConfig(declared, record, agents, previous, t)))));
+                        .or(() -> VoterSelection.freshConfig(declared, record, agents, previous, t)))));
         // A voter that is no longer an owner keeps voting until the active node holds a lease from the new voters.
         var nodes = new TreeSet<>(record.owners());
         config.stream()
@@ -68,7 +50,8 @@ public final class AssignmentPlanner {
         runningClaim.map(Claim::node).ifPresent(nodes::add);
         nodes.retainAll(agents.keySet());
         var settledEpochs = settledEpochs(record);
-        var addresses = nodes.stream().map(agents::get).collect(Collectors.toMap(Agent::member, Agent::address));
+        var addresses = nodes.stream().map(agents::get)
+                .collect(Collectors.toMap(AgentReport::member, AgentReport::address));
         return nodes.stream().collect(Collectors.toMap(n -> n, n -> {
             var localClaim = runningClaim.filter(c -> c.node().equals(n));
             return new Assignment(declared.uid(), declared.namespace() + "/" + declared.name(), key, addresses,
@@ -102,37 +85,5 @@ public final class AssignmentPlanner {
     private static Set<String> admittedPods(GroupRecord record, Claim claim) {
         return record.unsettled(i -> i.epoch() == claim.epoch() && i.node().equals(claim.node())).stream()
                 .map(Instance::podUid).collect(Collectors.toSet());
-    }
-
-    /** Returns the config that the group would get if its epoch began now. */
-    static Optional<VotingConfig> freshConfig(Declaration declared, GroupRecord record, Map<String, Agent> agents,
-            Optional<VotingConfig> previous, LeaseTiming timing) {
-        return voters(declared, record, agents, previous).map(v -> new VotingConfig(record.epoch(), v, timing));
-    }
-
-    /** Returns the owners as members, or empty if one has no known agent or the group does not use votes. */
-    private static Optional<List<Member>> voters(Declaration declared, GroupRecord record, Map<String, Agent> agents,
-            Optional<VotingConfig> previous) {
-        // The agent of a lost node may never have synced with this operator. That node keeps its identity from earlier
-        // configs.
-        var members = new HashMap<String, Member>();
-        Stream.concat(record.mandate().flatMap(VotingRecord::config).stream(), previous.stream())
-                .flatMap(cfg -> cfg.voters().stream()).forEach(v -> members.put(v.node(), v));
-        agents.forEach((node, agent) -> members.put(node, agent.member()));
-        return usesVotes(declared, record) && members.keySet().containsAll(record.owners())
-                ? Optional.of(record.owners().stream().map(members::get).toList())
-                : Optional.empty();
-    }
-
-    /**
-     * Returns whether the group's spec allows votes. It does not if the group may keep running without a majority of
-     * its nodes.
-     */
-    static boolean usesVotes(Declaration declared, GroupRecord record) {
-        var quorum = declared.quorum();
-        // With the control plane as witness, half of the nodes are a quorum, but the witness has no vote in the lease.
-        var halfSuffices = quorum.witness() && record.owners().size() % 2 == 0;
-        return record.owners().size() >= VotingConfig.MIN_VOTERS && !halfSuffices
-                && quorum.rule() == QuorumPolicy.Rule.MAJORITY && quorum.onLoss() == QuorumPolicy.OnLoss.SUSPEND;
     }
 }

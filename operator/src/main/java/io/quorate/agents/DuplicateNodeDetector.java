@@ -1,5 +1,6 @@
 package io.quorate.agents;
 
+import io.quorate.core.agents.LatestReports;
 import io.quorate.core.voting.Member;
 import java.time.Duration;
 import java.util.Comparator;
@@ -57,7 +58,7 @@ final class DuplicateNodeDetector {
     Optional<Duplicate> recordSync(Member agent, String address, boolean runsPods) {
         var now = clock.get();
         var agents = recentAgents.computeIfAbsent(agent.node(), _ -> new HashMap<>());
-        agents.values().removeIf(p -> now.minus(p.lastSync()).compareTo(PeerConnectivity.SYNC_TIMEOUT) >= 0);
+        agents.values().removeIf(p -> now.minus(p.lastSync()).compareTo(LatestReports.SYNC_TIMEOUT) >= 0);
         var own = new Presence(address, runsPods,
                 Optional.ofNullable(agents.remove(agent)).map(Presence::since).orElse(now),
                 now);

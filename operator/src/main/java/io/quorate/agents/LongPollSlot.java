@@ -4,8 +4,7 @@ import io.quorate.wire.Assignment;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 
 /** Holds the current assignments of one node. The long poll of the node's agent blocks here until they change. */
 final class LongPollSlot {
@@ -18,8 +17,6 @@ final class LongPollSlot {
      */
     record Snapshot(String version, Map<String, Assignment> assignments) {}
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
     private final String instanceId;
     private final Map<String, Assignment> assignments = new TreeMap<>();
     private long version;
@@ -30,57 +27,34 @@ final class LongPollSlot {
         this.instanceId = instanceId;
     }
 
-    void put(Assignment assignment) {
-        lock.lock();
-        try {
-            if (!assignment.equals(assignments.put(assignment.groupUid(), assignment))) {
-                advanceVersion();
-            }
-        } finally {
-            lock.unlock();
+    synchronized void put(Assignment assignment) {
+        if (!assignment.equals(assignments.put(assignment.groupUid(), assignment))) {
+            version++;
+            notifyAll();
         }
     }
 
-    void remove(String groupUid) {
-        lock.lock();
-        try {
-            if (assignments.remove(groupUid) != null) {
-                advanceVersion();
-            }
-        } finally {
-            lock.unlock();
+    synchronized void remove(String groupUid) {
+        if (assignments.remove(groupUid) != null) {
+            version++;
+            notifyAll();
         }
-    }
-
-    private void advanceVersion() {
-        version++;
-        changed.signalAll();
     }
 
     /** Ends the long polls that are waiting now, so that the agent syncs again at once. */
-    void wake() {
-        lock.lock();
-        try {
-            wakeCount++;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+    synchronized void wake() {
+        wakeCount++;
+        notifyAll();
     }
 
     /** Blocks until the version differs from the known one, {@link #wake} is called, or {@code maxWait} has passed. */
-    Snapshot await(String knownVersion, Duration maxWait) throws InterruptedException {
-        lock.lock();
-        try {
-            var remainingNanos = maxWait.toNanos();
-            var wakeCountAtStart = wakeCount;
-            while (versionTag().equals(knownVersion) && wakeCountAtStart == wakeCount && remainingNanos > 0) {
-                remainingNanos = changed.awaitNanos(remainingNanos);
-            }
-            return new Snapshot(versionTag(), Map.copyOf(assignments));
-        } finally {
-            lock.unlock();
+    synchronized Snapshot await(String knownVersion, Duration maxWait) throws InterruptedException {
+        var deadline = System.nanoTime() + maxWait.toNanos();
+        var wakeCountAtStart = wakeCount;
+        while (versionTag().equals(knownVersion) && wakeCountAtStart == wakeCount && deadline - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
         }
+        return new Snapshot(versionTag(), Map.copyOf(assignments));
     }
 
     private String versionTag() { return instanceId + "-" + version; }

@@ -37,6 +37,7 @@ public final class AgentCoordinator implements AgentSyncHandler.Leader {
         this.registry = registry;
         this.eventSources = eventSources;
         this.api = api;
+        registry.onOutdatedPlan(this::enqueue);
     }
 
     @Override

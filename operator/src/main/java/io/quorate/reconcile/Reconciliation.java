@@ -108,9 +108,7 @@ public final class Reconciliation {
         current = evaluation.get();
         pending.addAll(current.plan().steps());
         var state = current.observation().state();
-        if (state.recorded() instanceof Recorded.Present(var record, var _)) {
-            loop.agents.ifPresent(registry -> registry.updateGroup(state.declared(), record));
-        }
+        loop.agents.ifPresent(registry -> registry.recordPlan(state));
         if (pending.isEmpty()) {
             tracked.cache.endLive(!current.isReady());
         }

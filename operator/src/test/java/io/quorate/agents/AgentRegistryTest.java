@@ -3,9 +3,11 @@ package io.quorate.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Given;
+import io.quorate.core.agents.LatestReports;
 import io.quorate.core.record.VotingRecord;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.AgentObservations;
+import io.quorate.core.state.GroupState;
 import io.quorate.core.state.Recorded;
 import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
@@ -14,6 +16,7 @@ import io.quorate.wire.Assignment;
 import io.quorate.wire.SyncRequest;
 import io.quorate.wire.VotingConfigJson;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,9 +39,17 @@ class AgentRegistryTest {
     private Duration now = Duration.ZERO;
     private final AgentRegistry registry = new AgentRegistry(uid -> "key of " + uid, Optional.of(TIMING), () -> now);
 
-    private void reconcile(String given) {
+    /** Reads the observations and records a plan that used them, as the reconcile loop does. */
+    private AgentObservations reconcile(String given) {
+        var state = read(given);
+        registry.recordPlan(state);
+        return state.agents();
+    }
+
+    private GroupState read(String given) {
         var state = Given.of(given);
-        registry.updateGroup(state.declared(), ((Recorded.Present) state.recorded()).record());
+        var observations = registry.observations(state.declared(), ((Recorded.Present) state.recorded()).record());
+        return state.with(state.surroundings().withTestimony(observations));
     }
 
     private void sync(int node) { sync(node, List.of()); }
@@ -70,11 +81,6 @@ class AgentRegistryTest {
                 null, Set.of());
     }
 
-    private AgentObservations observe(String given) {
-        var state = Given.of(given);
-        return registry.observations(state.declared(), ((Recorded.Present) state.recorded()).record());
-    }
-
     private LongPollSlot.Snapshot assignmentsOf(int node) throws InterruptedException {
         return registry.await("w" + node, "", Duration.ZERO);
     }
@@ -84,35 +90,35 @@ class AgentRegistryTest {
         var guarded = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
         reconcile(guarded);
         for (var node : List.of(1, 2, 3)) {
-            assertThat(observe(guarded).seal().revocable()).isFalse();
+            assertThat(reconcile(guarded).seal().revocable()).isFalse();
             sync(node, List.of(voterState(false, 0)));
-            assertThat(observe(guarded).seal().revocable()).as("an agent of 0.1.0").isFalse();
+            assertThat(reconcile(guarded).seal().revocable()).as("an agent of 0.1.0").isFalse();
             registry.recordSync("w" + node,
                     new SyncRequest(node, "10.0.0." + node, 7412, "", List.of(voterState(false, 0)), null, Set.of()));
         }
-        assertThat(observe(guarded).seal().revocable()).isTrue();
+        assertThat(reconcile(guarded).seal().revocable()).isTrue();
 
-        now = now.plus(PeerConnectivity.SYNC_TIMEOUT);
-        assertThat(observe(guarded).seal().revocable()).isFalse();
+        now = now.plus(LatestReports.SYNC_TIMEOUT);
+        assertThat(reconcile(guarded).seal().revocable()).isFalse();
     }
 
     @Test
     void former_standby_waits_for_the_first_sync_of_the_other_voters_for_a_limited_time() {
         var guarded = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
         now = now.plusHours(1);
-        assertThat(observe(guarded).seal().votersConnecting()).isTrue();
+        assertThat(reconcile(guarded).seal().votersConnecting()).isTrue();
         sync(2, List.of(voterState(false, 0)));
-        assertThat(observe(guarded).seal().votersConnecting()).isTrue();
+        assertThat(reconcile(guarded).seal().votersConnecting()).isTrue();
 
-        now = now.plus(PeerConnectivity.SYNC_TIMEOUT);
-        assertThat(observe(guarded).seal().votersConnecting()).isFalse();
+        now = now.plus(LatestReports.SYNC_TIMEOUT);
+        assertThat(reconcile(guarded).seal().votersConnecting()).isFalse();
     }
 
     @Test
     void new_leader_does_not_wait_for_the_agent_of_the_active_node() {
         Stream.of(2, 3).forEach(node -> sync(node, List.of(voterState(false, 0))));
 
-        assertThat(observe(AssignmentPlannerTest.RUNNING + "  votes: [db-0]").seal().votersConnecting()).isFalse();
+        assertThat(reconcile(AssignmentPlannerTest.RUNNING + "  votes: [db-0]").seal().votersConnecting()).isFalse();
     }
 
     @Test
@@ -120,7 +126,7 @@ class AgentRegistryTest {
         var guarded = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
         reconcile(guarded);
         sync(1, List.of(holderState(true, "db-0")));
-        assertThat(observe(guarded).lease().held()).isTrue();
+        assertThat(reconcile(guarded).lease().held()).isTrue();
 
         registry.seal(GROUP, CONFIG);
         for (var i = 0; i < 6; i++) {
@@ -128,12 +134,12 @@ class AgentRegistryTest {
             Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 2))));
             now = now.plusSeconds(20);
         }
-        assertThat(observe(guarded).voters().withdrawal()).isEmpty();
-        assertThat(observe(guarded).lease().sealedConfig()).contains(CONFIG);
-        assertThat(observe(guarded).lease().sealedByHolder()).isFalse();
+        assertThat(reconcile(guarded).voters().withdrawal()).isEmpty();
+        assertThat(reconcile(guarded).lease().sealedConfig()).contains(CONFIG);
+        assertThat(reconcile(guarded).lease().sealedByHolder()).isFalse();
 
         sync(1, List.of(voterState(true, 2)));
-        assertThat(observe(guarded).lease().sealedByHolder()).isTrue();
+        assertThat(reconcile(guarded).lease().sealedByHolder()).isTrue();
     }
 
     @Test
@@ -213,7 +219,7 @@ class AgentRegistryTest {
             now = now.plusSeconds(20);
         }
 
-        assertThat(observe(AssignmentPlannerTest.RUNNING).voters().withdrawal())
+        assertThat(reconcile(AssignmentPlannerTest.RUNNING).voters().withdrawal())
                 .isEqualTo(
                         Optional.of(AgentObservations.Withdrawal.PEERS_UNREACHABLE).filter(_ -> connectedAgents > 1));
         assertThat(assignmentsOf(1).assignments().get(GROUP).config()).as("the withdrawal must be recorded first")
@@ -262,17 +268,45 @@ class AgentRegistryTest {
         Awaitility.await().until(() -> !poller.isAlive());
     }
 
-    /** Otherwise their long polls would be ended over and over. */
     @Test
-    void free_votes_are_not_stale_while_the_active_node_has_no_lease() {
-        Stream.of(1, 2, 3).forEach(this::sync);
-        reconcile(AssignmentPlannerTest.RUNNING + "  votes: [db-0]");
-        Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
+    void reading_starts_no_timer_and_consumes_no_trigger() {
+        var withVotes = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
+        read(withVotes);
+        now = now.plusHours(1);
+        assertThat(reconcile(withVotes).seal().votersConnecting()).isTrue();
 
-        sync(1, List.of(holderState(false, "db-0")));
-        assertThat(registry.staleFreeVoters(GROUP)).isEmpty();
-        sync(1, List.of(holderState(true, "db-0")));
-        assertThat(registry.staleFreeVoters(GROUP)).extracting(Member::node).containsExactly("w2", "w3");
+        sync(2);
+        read(withVotes);
+        assertThat(sync(2, List.of())).hasSize(1);
+    }
+
+    /** The sync compares the observations under the previous record, in which w2 is not the active node. */
+    @Test
+    void report_that_arrives_while_a_new_record_is_planned_triggers_the_group() {
+        var enqueued = new ArrayList<Declaration>();
+        registry.onOutdatedPlan(enqueued::add);
+        Stream.of(1, 2, 3).forEach(this::sync);
+        reconcile(AssignmentPlannerTest.RUNNING);
+        var moved = read(AssignmentPlannerTest.RUNNING.replace("held w1", "held w2"));
+        assertThat(sync(2, List.of(holderState(true)))).isEmpty();
+
+        registry.recordPlan(moved);
+
+        assertThat(enqueued).containsExactly(moved.declared());
+    }
+
+    @Test
+    void only_voters_of_a_group_with_a_suspected_partition_sync_every_second() {
+        var maxWait = Duration.ofSeconds(20);
+        reconcile(AssignmentPlannerTest.RUNNING);
+        assertThat(registry.pollTimeout("w2", maxWait)).as("the startup grace period").hasSeconds(10);
+        now = now.plusMinutes(1);
+        sync(1, List.of(partitionedHolderState()));
+        assertThat(registry.pollTimeout("w2", maxWait)).hasSeconds(1);
+        assertThat(registry.pollTimeout("w4", maxWait)).isEqualTo(maxWait);
+
+        now = now.plusMinutes(1);
+        assertThat(registry.pollTimeout("w2", maxWait)).as("the suspicion has timed out").isEqualTo(maxWait);
     }
 
     private LongPollSlot.Snapshot longPoll(String node, String knownVersion) {
@@ -288,15 +322,14 @@ class AgentRegistryTest {
     void agent_that_reports_an_error_is_unavailable() {
         Stream.of(1, 2, 3).forEach(this::sync);
         reconcile(AssignmentPlannerTest.RUNNING);
-        observe(AssignmentPlannerTest.RUNNING);
 
         assertThat(registry.recordSync("w2", new SyncRequest(2, "10.0.0.2", 7412, "", List.of(holderState(false)),
                 "/var/lib/quorate is full"))).as("a running group is enqueued too").isNotEmpty();
-        assertThat(observe(AssignmentPlannerTest.RUNNING).availability().unavailable())
+        assertThat(reconcile(AssignmentPlannerTest.RUNNING).availability().unavailable())
                 .isEqualTo(Map.of("w2", "/var/lib/quorate is full"));
 
         sync(2);
-        assertThat(observe(AssignmentPlannerTest.RUNNING).availability().unavailable()).isEmpty();
+        assertThat(reconcile(AssignmentPlannerTest.RUNNING).availability().unavailable()).isEmpty();
     }
 
     /** A new leader plans a running group before all agents have found it, and reports the missing ones in the status. */
@@ -304,7 +337,7 @@ class AgentRegistryTest {
     void running_group_is_reconciled_when_its_missing_agent_syncs() {
         Stream.of(1, 2).forEach(this::sync);
         reconcile(AssignmentPlannerTest.RUNNING);
-        assertThat(observe(AssignmentPlannerTest.RUNNING).availability().unavailable()).containsOnlyKeys("w3");
+        assertThat(reconcile(AssignmentPlannerTest.RUNNING).availability().unavailable()).containsOnlyKeys("w3");
 
         assertThat(sync(3, List.of())).extracting(Declaration::uid).containsExactly(GROUP);
     }
@@ -313,7 +346,7 @@ class AgentRegistryTest {
     void running_group_is_reconciled_when_one_of_its_agents_stops_syncing() {
         Stream.of(1, 2, 3).forEach(this::sync);
         reconcile(AssignmentPlannerTest.RUNNING);
-        assertThat(observe(AssignmentPlannerTest.RUNNING).availability().unavailable()).isEmpty();
+        assertThat(reconcile(AssignmentPlannerTest.RUNNING).availability().unavailable()).isEmpty();
 
         now = now.plusSeconds(20);
         sync(1);
@@ -332,7 +365,7 @@ class AgentRegistryTest {
         sync(1, List.of(new SyncRequest.GroupState(GROUP, "shop/orders-db", 2, null, false, Set.of(), Set.of(), "", 0,
                 reachable, Set.of())));
 
-        assertThat(observe(withdrawn).voters().outdated()).isEqualTo(reachable);
+        assertThat(reconcile(withdrawn).voters().outdated()).isEqualTo(reachable);
     }
 
     /** The cause of the withdrawal, such as a full disk, may persist. */
@@ -347,13 +380,13 @@ class AgentRegistryTest {
         }
         var withdrawn = AssignmentPlannerTest.RUNNING + "  votes: withdrawn";
         reconcile(withdrawn);
-        assertThat(observe(withdrawn).voters().outdated()).isFalse();
+        assertThat(reconcile(withdrawn).voters().outdated()).isFalse();
 
         now = now.plusMinutes(10);
         sync(1, List.of(holderState(false)));
         sync(2);
 
-        assertThat(observe(withdrawn).voters().outdated()).isTrue();
+        assertThat(reconcile(withdrawn).voters().outdated()).isTrue();
     }
 
     /** After a restore from backup, the voters know of a holder that the operator does not know. */
@@ -367,7 +400,7 @@ class AgentRegistryTest {
             now = now.plusSeconds(20);
         }
 
-        assertThat(observe(AssignmentPlannerTest.RUNNING).voters())
+        assertThat(reconcile(AssignmentPlannerTest.RUNNING).voters())
                 .returns(Optional.empty(), AgentObservations.Voters::withdrawal)
                 .returns(7L, AgentObservations.Voters::newerEpoch);
     }
@@ -376,12 +409,11 @@ class AgentRegistryTest {
     void newly_guarded_pods_trigger_one_reconciliation() {
         Stream.of(1, 2, 3).forEach(this::sync);
         reconcile(AssignmentPlannerTest.RUNNING);
-        observe(AssignmentPlannerTest.RUNNING);
 
         assertThat(sync(2, List.of(holderState(true, "db-0")))).as("w2 is not the active node").isEmpty();
         assertThat(sync(1, List.of(holderState(true, "db-0")))).extracting(Declaration::uid).containsExactly(GROUP);
 
-        assertThat(observe(AssignmentPlannerTest.RUNNING).pods().guarded())
+        assertThat(reconcile(AssignmentPlannerTest.RUNNING).pods().guarded())
                 .contains(new VotingRecord(2, Optional.of(CONFIG), Set.of("db-0")));
         assertThat(sync(1, List.of(holderState(true, "db-0")))).isEmpty();
     }
@@ -394,22 +426,22 @@ class AgentRegistryTest {
         var withVotes = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
         reconcile(withVotes);
         sync(2, List.of(voterState(true, 0)));
-        assertThat(observe(withVotes).lease().sealableConfig()).isEmpty();
+        assertThat(reconcile(withVotes).lease().sealableConfig()).isEmpty();
         sync(3, List.of(voterState(true, 0)));
-        assertThat(observe(withVotes).lease().sealableConfig()).contains(CONFIG);
-        assertThat(observe(withVotes).seal().requested()).isFalse();
+        assertThat(reconcile(withVotes).lease().sealableConfig()).contains(CONFIG);
+        assertThat(reconcile(withVotes).seal().requested()).isFalse();
 
         registry.seal(GROUP, CONFIG);
 
-        assertThat(observe(withVotes).seal().requested()).isTrue();
+        assertThat(reconcile(withVotes).seal().requested()).isTrue();
         assertThat(assignmentsOf(2).assignments().get(GROUP).epochToSeal()).isEqualTo(2);
         sync(2, List.of(voterState(true, 2)));
         registry.recordSync("w3", new SyncRequest(99, "10.0.0.3", 7412, "", List.of(voterState(true, 2)), null));
-        assertThat(observe(withVotes).lease().sealedConfig()).as("the third has lost its disk").isEmpty();
+        assertThat(reconcile(withVotes).lease().sealedConfig()).as("the third has lost its disk").isEmpty();
         sync(3, List.of(voterState(true, 1)));
-        assertThat(observe(withVotes).lease().sealedConfig()).as("it has sealed an earlier epoch").isEmpty();
+        assertThat(reconcile(withVotes).lease().sealedConfig()).as("it has sealed an earlier epoch").isEmpty();
         sync(3, List.of(voterState(true, 2)));
-        assertThat(observe(withVotes).lease().sealedConfig()).contains(CONFIG);
+        assertThat(reconcile(withVotes).lease().sealedConfig()).contains(CONFIG);
 
         reconcile(withVotes.replace("db-0 on w1", "db-0 on w1, stopped SelfFenced"));
         assertThat(assignmentsOf(2).assignments().get(GROUP).epochToSeal()).as("nothing is left to prove").isZero();
@@ -420,13 +452,13 @@ class AgentRegistryTest {
         Stream.of(1, 2, 3).forEach(this::sync);
         reconcile(AssignmentPlannerTest.RUNNING);
         sync(1, List.of(holderState(true, "db-0")));
-        assertThat(observe(AssignmentPlannerTest.RUNNING).voters().outdated()).isFalse();
+        assertThat(reconcile(AssignmentPlannerTest.RUNNING).voters().outdated()).isFalse();
 
         var changed = AssignmentPlannerTest.RUNNING.replace("w3]}", "w4]}");
         reconcile(changed);
-        assertThat(observe(changed).voters().outdated()).as("the new owner's agent has not synced yet").isFalse();
+        assertThat(reconcile(changed).voters().outdated()).as("the new owner's agent has not synced yet").isFalse();
         sync(4);
-        assertThat(observe(changed).voters().outdated()).isTrue();
+        assertThat(reconcile(changed).voters().outdated()).isTrue();
     }
 
     /** Otherwise losing the old voters would still make the active node self-fence. */
@@ -439,7 +471,7 @@ class AgentRegistryTest {
 
         var changed = AssignmentPlannerTest.RUNNING.replace("w2, w3]}", declared);
         reconcile(changed);
-        assertThat(observe(changed).voters().outdated()).isTrue();
+        assertThat(reconcile(changed).voters().outdated()).isTrue();
     }
 
     @ParameterizedTest
@@ -451,7 +483,7 @@ class AgentRegistryTest {
 
         registry.recordSync("w3", new SyncRequest(99, "10.0.0.3", 7412, "", List.of(), null));
 
-        assertThat(observe(AssignmentPlannerTest.RUNNING).voters().outdated()).isTrue();
+        assertThat(reconcile(AssignmentPlannerTest.RUNNING).voters().outdated()).isTrue();
     }
 
     /** A connected agent reports the loss of its lease before the voters' locks expire. */
@@ -463,19 +495,19 @@ class AgentRegistryTest {
         reconcile(withVotes);
         sync(1, List.of(holderState(true, "db-0")));
         sync(2, List.of(voterState(true, 0)));
-        assertThat(observe(withVotes).availability().isolatedNodes()).isEmpty();
+        assertThat(reconcile(withVotes).availability().isolatedNodes()).isEmpty();
         if (!silent) {
             sync(1, List.of(holderState(false, "db-0")));
         }
         Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
-        assertThat(observe(withVotes).availability().isolatedNodes()).isEqualTo(silent ? Set.of("w1") : Set.of());
+        assertThat(reconcile(withVotes).availability().isolatedNodes()).isEqualTo(silent ? Set.of("w1") : Set.of());
 
         var moved = AssignmentPlannerTest.RUNNING.replace("epoch: 2", "epoch: 3").replace("held w1", "held w2");
         reconcile(moved);
-        assertThat(observe(moved).availability().isolatedNodes()).as("a later claim does not end the isolation")
+        assertThat(reconcile(moved).availability().isolatedNodes()).as("a later claim does not end the isolation")
                 .isEqualTo(silent ? Set.of("w1") : Set.of());
         sync(1);
-        assertThat(observe(moved).availability().isolatedNodes()).isEmpty();
+        assertThat(reconcile(moved).availability().isolatedNodes()).isEmpty();
     }
 
     /** The agent may stay down although the node's kubelet is healthy. */
@@ -486,14 +518,14 @@ class AgentRegistryTest {
         reconcile(withVotes);
         sync(1, List.of(holderState(true, "db-0")));
         Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
-        assertThat(observe(withVotes).availability().isolatedNodes()).containsExactly("w1");
+        assertThat(reconcile(withVotes).availability().isolatedNodes()).containsExactly("w1");
         var moved = AssignmentPlannerTest.RUNNING.replace("epoch: 2", "epoch: 3").replace("held w1", "held w2");
         reconcile(moved);
-        assertThat(observe(moved).availability().isolatedNodes()).containsExactly("w1");
+        assertThat(reconcile(moved).availability().isolatedNodes()).containsExactly("w1");
 
         now = now.plusSeconds(120);
 
-        assertThat(observe(moved).availability().isolatedNodes()).isEmpty();
+        assertThat(reconcile(moved).availability().isolatedNodes()).isEmpty();
     }
 
     /** Free votes that were reported before the node got its lease are stale. */
@@ -506,7 +538,7 @@ class AgentRegistryTest {
 
         sync(1, List.of(holderState(true, "db-0")));
 
-        assertThat(observe(withVotes).availability().isolatedNodes()).isEmpty();
+        assertThat(reconcile(withVotes).availability().isolatedNodes()).isEmpty();
     }
 
     @Test
@@ -515,12 +547,12 @@ class AgentRegistryTest {
         reconcile(withVotes);
         Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
         sync(1, List.of(holderState(true, "db-0")));
-        assertThat(observe(withVotes).lease().held()).isTrue();
-        assertThat(observe(withVotes).lease().sealableConfig()).isEmpty();
+        assertThat(reconcile(withVotes).lease().held()).isTrue();
+        assertThat(reconcile(withVotes).lease().sealableConfig()).isEmpty();
 
         Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
-        assertThat(observe(withVotes).lease().held()).isFalse();
-        assertThat(observe(withVotes).lease().sealableConfig()).contains(CONFIG);
+        assertThat(reconcile(withVotes).lease().held()).isFalse();
+        assertThat(reconcile(withVotes).lease().sealableConfig()).contains(CONFIG);
     }
 
     /** The active node would self-fence if it missed the new epoch, or if the new voters did not respond. */
@@ -532,7 +564,7 @@ class AgentRegistryTest {
         sync(1, List.of(holderState(true, "db-0")));
         var changed = AssignmentPlannerTest.RUNNING.replace("w2, w3]}", "w4, w5]}");
         reconcile(changed);
-        assertThat(observe(changed).voters().outdated()).isTrue();
+        assertThat(reconcile(changed).voters().outdated()).isTrue();
 
         now = now.plusSeconds(30);
         sync(syncingNode, syncingNode == 1 ? List.of(holderState(true, "db-0")) : List.of());
@@ -540,7 +572,7 @@ class AgentRegistryTest {
             sync(5);
         }
 
-        assertThat(observe(changed).voters().outdated()).isFalse();
+        assertThat(reconcile(changed).voters().outdated()).isFalse();
     }
 
     /** The active node's agent may still be looking for the new leader. */
@@ -550,19 +582,19 @@ class AgentRegistryTest {
         var withVotes = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
         reconcile(withVotes);
         Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
-        assertThat(observe(withVotes).availability().isolatedNodes()).isEmpty();
+        assertThat(reconcile(withVotes).availability().isolatedNodes()).isEmpty();
 
         now = now.plusSeconds(10);
 
         assertThat(sync(2, List.of(voterState(true, 0)))).as("the group is enqueued").isNotEmpty();
-        assertThat(observe(withVotes).availability().isolatedNodes()).containsExactly("w1");
+        assertThat(reconcile(withVotes).availability().isolatedNodes()).containsExactly("w1");
     }
 
     @Test
     void first_plan_of_a_new_leader_knows_that_the_group_uses_votes() {
         Stream.of(1, 2, 3).forEach(this::sync);
 
-        assertThat(observe(AssignmentPlannerTest.RUNNING).voters().freshConfig()).contains(CONFIG);
+        assertThat(reconcile(AssignmentPlannerTest.RUNNING).voters().freshConfig()).contains(CONFIG);
     }
 
     @Test
@@ -570,7 +602,7 @@ class AgentRegistryTest {
         sync(2);
         registry.recordSync("w3", new SyncRequest(99, "10.0.0.3", 7412, "", List.of(), null));
 
-        assertThat(observe(AssignmentPlannerTest.RUNNING + "  votes: [db-0]").seal().votersConnecting()).isFalse();
+        assertThat(reconcile(AssignmentPlannerTest.RUNNING + "  votes: [db-0]").seal().votersConnecting()).isFalse();
     }
 
     /** The origin of {@link System#nanoTime} is arbitrary. */
@@ -582,7 +614,7 @@ class AgentRegistryTest {
         now = now.plusSeconds(1);
         sync(1, List.of(partitionedHolderState()));
 
-        assertThat(observe(AssignmentPlannerTest.RUNNING).voters().withdrawal()).isEmpty();
+        assertThat(reconcile(AssignmentPlannerTest.RUNNING).voters().withdrawal()).isEmpty();
     }
 
     @Test
@@ -594,7 +626,7 @@ class AgentRegistryTest {
         now = now.plusMinutes(5);
         sync(1, List.of(partitionedHolderState()));
 
-        assertThat(observe(AssignmentPlannerTest.RUNNING).voters().withdrawal()).isEmpty();
+        assertThat(reconcile(AssignmentPlannerTest.RUNNING).voters().withdrawal()).isEmpty();
     }
 
     @Test
@@ -604,15 +636,15 @@ class AgentRegistryTest {
         var inOther = new SyncRequest.GroupState("other-uid", "shop/other", 2, null, false, Set.of(), Set.of(), "", 0,
                 null, Set.of());
         Stream.of(2, 3).forEach(n -> sync(n, List.of(inOther)));
-        assertThat(observe(withVotes.replace("{nodes", "{uid: other-uid, nodes")).availability().isolatedNodes())
+        assertThat(reconcile(withVotes.replace("{nodes", "{uid: other-uid, nodes")).availability().isolatedNodes())
                 .containsExactly("w1");
 
         now = now.plusMinutes(2);
         Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
-        observe(withVotes);
+        reconcile(withVotes);
 
         var moved = AssignmentPlannerTest.RUNNING.replace("epoch: 2", "epoch: 3").replace("held w1", "held w2");
-        assertThat(observe(moved).availability().isolatedNodes()).containsExactly("w1");
+        assertThat(reconcile(moved).availability().isolatedNodes()).containsExactly("w1");
     }
 
     /** A voter that does not sync may have granted its vote since its last report. */
@@ -625,7 +657,7 @@ class AgentRegistryTest {
 
         now = now.plusSeconds(30);
 
-        assertThat(observe(withVotes).lease().sealableConfig()).isEmpty();
+        assertThat(reconcile(withVotes).lease().sealableConfig()).isEmpty();
     }
 
     @Test

@@ -7,7 +7,6 @@ import com.sun.net.httpserver.HttpServer;
 import io.quorate.core.Given;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.spec.Declaration;
-import io.quorate.core.state.Recorded;
 import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
 import io.quorate.json.Json;
@@ -82,7 +81,7 @@ class AgentSyncHandlerTest {
                         .map(t -> t.substring(9))));
         server.start();
         var state = Given.of("{group: {nodes: [w1, w2, w3]}, record: {epoch: 3, claim: held w1}}");
-        registry.updateGroup(state.declared(), ((Recorded.Present) state.recorded()).record());
+        registry.recordPlan(state);
     }
 
     @AfterEach
@@ -179,7 +178,10 @@ class AgentSyncHandlerTest {
                 r -> assertThat(r.body()).contains("10.0.0.1", "10.0.0.2", "both use the node name w1"));
         assertThat(registry.await("w1", "", Duration.ZERO).assignments().get("group-uid").peers())
                 .containsOnlyKeys(new Member("w1", 1));
-        assertThat(registry.observations(Given.of(AssignmentPlannerTest.RUNNING).declared(), GroupRecord.EMPTY.withOwners(List.of("w1"))).availability()
+        assertThat(registry
+                .observations(Given.of(AssignmentPlannerTest.RUNNING).declared(),
+                        GroupRecord.EMPTY.withOwners(List.of("w1")))
+                .availability()
                 .unavailable()
                 .get("w1"))
                 .contains("both use the node name w1");

@@ -3,6 +3,7 @@ package io.quorate.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Given;
+import io.quorate.core.agents.AgentReport;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.VotingRecord;
 import io.quorate.core.spec.Declaration;
@@ -11,8 +12,7 @@ import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
 import io.quorate.wire.Assignment;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import io.quorate.wire.SyncRequest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AssignmentPlannerTest {
 
     private static final LeaseTiming TIMING = LeaseTiming.of(Duration.ofSeconds(8));
-    private static final Map<String, AssignmentPlanner.Agent> AGENTS = agents("w1", "w2", "w3", "w4");
+    private static final Map<String, AgentReport> AGENTS = agents("w1", "w2", "w3", "w4");
     static final String RUNNING = """
             group: {nodes: [w1, w2, w3]}
             record:
@@ -39,17 +39,21 @@ class AssignmentPlannerTest {
               - db-0 on w1
             """;
 
-    private static Map<String, AssignmentPlanner.Agent> agents(String... nodes) {
+    private static Map<String, AgentReport> agents(String... nodes) {
         return Stream.of(nodes).collect(Collectors.toMap(Function.identity(), AssignmentPlannerTest::agent));
     }
 
-    private static AssignmentPlanner.Agent agent(String node) {
-        var number = node.charAt(1) - '0';
-        return new AssignmentPlanner.Agent(new Member(node, number),
-                new InetSocketAddress(InetAddress.ofLiteral("10.0.0." + number), 7412));
+    private static AgentReport agent(String node, int number) {
+        return new SyncRequest(number, "10.0.0." + node.charAt(1), 7412, "", List.of(), null).toReport(node,
+                Duration.ZERO);
     }
 
-    private static Map<String, Assignment> plan(String given, Map<String, AssignmentPlanner.Agent> agents,
+    private static AgentReport agent(String node) {
+        var number = node.charAt(1) - '0';
+        return agent(node, number);
+    }
+
+    private static Map<String, Assignment> plan(String given, Map<String, AgentReport> agents,
             Optional<VotingConfig> previous) {
         var state = Given.of(given);
         return AssignmentPlanner.of(state.declared(), ((Recorded.Present) state.recorded()).record(), "secret", agents,
@@ -156,7 +160,7 @@ class AssignmentPlannerTest {
     @Test
     void node_that_has_lost_its_disk_becomes_a_voter_only_in_the_next_epoch() {
         var agents = new HashMap<>(AGENTS);
-        agents.put("w3", new AssignmentPlanner.Agent(new Member("w3", 99), agent("w3").address()));
+        agents.put("w3", agent("w3", 99));
         var previous = config(2, "w1", "w2", "w3");
 
         assertThat(plan(RUNNING, agents, Optional.of(previous)).get("w1").config()).contains(previous);

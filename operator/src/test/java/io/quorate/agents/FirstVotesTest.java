@@ -30,7 +30,7 @@ class FirstVotesTest {
 
     @BeforeEach
     void beginTheEpoch() {
-        registry.updateGroup(state.declared(), record);
+        registry.recordPlan(state);
         holderReportsNoLease();
         othersVoteFor("");
     }
@@ -66,7 +66,7 @@ class FirstVotesTest {
         var ofFive = ((Recorded.Present) five.recorded()).record();
         var config = ofFive.mandate().flatMap(VotingRecord::config).orElseThrow();
         assertThat(config.voters()).hasSize(5);
-        registry.updateGroup(five.declared(), ofFive);
+        registry.recordPlan(five);
         sync(5, null, "");
         sync(1, VotingConfigJson.of(config), "");
         othersVoteFor("");
@@ -76,7 +76,8 @@ class FirstVotesTest {
         assertThat(registry.observations(state.declared(), ofFive).availability().isolatedNodes()).isEmpty();
 
         sync(5, null, "");
-        assertThat(registry.observations(state.declared(), ofFive).availability().isolatedNodes()).containsExactly("w1");
+        assertThat(registry.observations(state.declared(), ofFive).availability().isolatedNodes())
+                .containsExactly("w1");
     }
 
     private void holderReportsNoLease() {
@@ -96,5 +97,7 @@ class FirstVotesTest {
                 new SyncRequest(node, "10.0.0." + node, 7412, "", List.of(group), null));
     }
 
-    private Set<String> isolatedNodes() { return registry.observations(state.declared(), record).availability().isolatedNodes(); }
+    private Set<String> isolatedNodes() {
+        return registry.observations(state.declared(), record).availability().isolatedNodes();
+    }
 }

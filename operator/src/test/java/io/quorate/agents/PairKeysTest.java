@@ -3,7 +3,6 @@ package io.quorate.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Given;
-import io.quorate.core.state.Recorded;
 import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
 import io.quorate.wire.PairKey;
@@ -27,7 +26,7 @@ class PairKeysTest {
     void startGroup() {
         List.of(1, 2, 3).forEach(node -> sync(node, Set.of()));
         var state = Given.of(AssignmentPlannerTest.RUNNING);
-        registry.updateGroup(state.declared(), ((Recorded.Present) state.recorded()).record());
+        registry.recordPlan(state);
     }
 
     private void sync(int node, Set<String> withoutPairKeys) {

@@ -38,7 +38,7 @@ class VoterChangeTest {
 
     @BeforeEach
     void runUnderThePreviousConfig() {
-        registry.updateGroup(state.declared(), record);
+        registry.recordPlan(state);
         sync(1, new SyncRequest.GroupState(uid, "shop/orders-db", 1, VotingConfigJson.of(configs.getLast()), true,
                 Set.of("db-0"), Set.of(), "w1", 0, true, Set.of()));
     }

@@ -1,43 +1,20 @@
-- {rule: votes are not withdrawn while another node holds them, file: agents/AgentRegistry.java, find: "state.hasFreeVote() || state.votedFor().equals(node)", replace: "true"}
-- {rule: an agent that appears or disappears triggers a running group, file: agents/AgentRegistry.java, find: "return !current.equals(before);", replace: "return !current.equals(before) && current.availability().unavailable().equals(before.availability().unavailable());"}
-- {rule: withdrawn votes are retried only after a backoff, file: agents/AgentRegistry.java, find: "&& connectivity.isBackoffOver(uid)", replace: ""}
-- {rule: withdrawn votes are retried only if the peers are reachable, file: agents/AgentRegistry.java, find: "active.filter(SyncRequest.GroupState::reachesMajority).isPresent()", replace: "true"}
-- {rule: a group whose spec no longer allows votes gets a new epoch, file: agents/AgentRegistry.java, find: "!AssignmentPlanner.usesVotes(declared, record)", replace: "false"}
-- {rule: a new operator learns the voting config from the active node, file: agents/AgentRegistry.java, find: ".or(() -> reportedConfig(uid, record)).or(group::config)", replace: ".or(group::config)"}
-- {rule: the seal of a node that has lost its disk does not count, file: agents/AgentRegistry.java, find: "filter(state -> state.agent().member().equals(voter))", replace: "filter(_ -> true)"}
-- {rule: the seal of a lower epoch does not count, file: agents/AgentRegistry.java, find: "g -> g.sealedEpoch() >= v.epoch()", replace: "g -> g.sealedEpoch() > 0"}
-- {rule: a free vote does not count after the sync timeout, file: agents/AgentRegistry.java, find: "connectivity.syncedRecently(voter) &&", replace: ""}
-- {rule: no new epoch is due while most new voters do not sync, file: agents/AgentRegistry.java, find: "next.filter(cfg -> cfg.isMajority(Lists.filter(cfg.voters(), connectivity::syncedRecently)))", replace: "next"}
-- {rule: no new epoch is due while the active node does not sync, file: agents/AgentRegistry.java, find: "|| record.claim().map(Claim::node).filter(this::syncedRecently).isEmpty()", replace: ""}
-- {rule: free votes from before the lease do not isolate the active node, file: agents/AgentRegistry.java, find: "&& connectivity.syncedAfter(v, agentState.agent().member())", replace: ""}
-- {rule: a voter with a stale free vote syncs again, file: agents/AgentRegistry.java, find: "&& !connectivity.syncedAfter(v, state.agent().member())", replace: "&& false"}
-- {rule: no free vote is stale while the active node has no lease, file: agents/AgentRegistry.java, find: ".filter(state -> reports(uid, state.agent().member(), SyncRequest.GroupState::leaseHeld))", replace: ""}
-- {rule: a node that reports the loss of its lease is not isolated, file: agents/AgentRegistry.java, find: "state.leaseHeld() &&", replace: ""}
-- {rule: only a seal of the holder itself shows that its agent lives, file: agents/AgentRegistry.java, find: "holder.filter(state -> state.sealedEpoch() >= voting.epoch())", replace: "holder"}
-- {rule: revoked votes are not mistaken for a closed port, file: agents/AgentRegistry.java, find: "&& !isBeingSealed(g)", replace: ""}
-- {rule: agents of the last release cannot revoke votes, file: agents/AgentRegistry.java, find: "withoutPairKeys.isPresent() && error.isEmpty()", replace: "error.isEmpty()"}
-- {rule: a node keeps its vote until there is a higher epoch, file: agents/AgentSyncHandler.java, find: "orElse(0) > g.epoch()", replace: "orElse(0) >= g.epoch()"}
+- {rule: an agent that appears or disappears triggers a running group, file: agents/AgentRegistry.java, find: "&& isOutdated(p)", replace: "&& isOutdated(p) && observations(p.declared(), p.record()).availability().equals(p.observations().availability())"}
+- {rule: a report during a plan triggers the group, file: agents/AgentRegistry.java, find: "outdated = isOutdated(next);", replace: ""}
+- {rule: a node keeps its vote until there is a higher epoch, file: agents/AgentSyncHandler.java, find: "orElse(0L) > g.epoch()", replace: "orElse(0L) >= g.epoch()"}
 - {rule: a group that is not yet reconciled does not count as deleted, file: agents/AgentSyncHandler.java, find: "leader.isDeleted(g.name(), g.uid())", replace: "true"}
 - {rule: a second machine with the same name does not represent the node, file: agents/AgentSyncHandler.java, find: "if (rejection.isEmpty()) {", replace: "if (true) {"}
 - {rule: a verified token is cached no longer than the snapshot, file: agents/AgentTokens.java, find: "new CacheEntry(node, current.end())", replace: "new CacheEntry(node, now.plus(CACHE_TTL))"}
 - {rule: the token of another user is rejected, file: agents/AgentTokens.java, find: ".filter(u -> agentUser.equals(u.getUsername()))", replace: ""}
 - {rule: a token for another audience is rejected, file: agents/AgentTokens.java, find: ".filter(_ -> status.getAudiences().contains(AUDIENCE))", replace: ""}
 - {rule: a token is not cached beyond its expiry, file: agents/AgentTokens.java, find: "expiry(token).filter(entry.expiresAt()::isAfter).orElse(entry.expiresAt())", replace: "entry.expiresAt()"}
+- {rule: a new operator learns the voting config from the active node, file: agents/AssignmentDelivery.java, find: ".or(group::reportedConfig)", replace: ""}
 - {rule: the voters do not change within an epoch, file: agents/AssignmentPlanner.java, find: "previous.filter(cfg -> cfg.epoch() == record.epoch())", replace: "Optional.<VotingConfig>empty()"}
-- {rule: a group without agents on all owners runs without votes, file: agents/AssignmentPlanner.java, find: "members.keySet().containsAll(record.owners())", replace: "members.size() >= record.owners().size()"}
-- {rule: two owners have no votes, file: agents/AssignmentPlanner.java, find: "record.owners().size() >= VotingConfig.MIN_VOTERS", replace: "true"}
-- {rule: a group that may run without quorum has no votes, file: agents/AssignmentPlanner.java, find: "&& quorum.onLoss() == QuorumPolicy.OnLoss.SUSPEND", replace: ""}
-- {rule: a group that may run with half of its nodes has no votes, file: agents/AssignmentPlanner.java, find: "&& !halfSuffices &&", replace: "&&"}
 - {rule: a released claim keeps its config until its pods have stopped, file: agents/AssignmentPlanner.java, find: "|| !admittedPods(record, claim).isEmpty()", replace: ""}
 - {rule: a voter that is no longer an owner keeps its assignment, file: agents/AssignmentPlanner.java, find: "map(Member::node).forEach(nodes::add);", replace: "toList();"}
 - {rule: a former voter keeps its assignment until the new config is recorded, file: agents/AssignmentPlanner.java, find: "Stream.concat(cfg.voters().stream(), recordedVoters(record))", replace: "cfg.voters().stream()"}
 - {rule: an epoch is settled only when no instance may run on its node, file: agents/AssignmentPlanner.java, find: ".filter(d -> record.unsettled(i -> i.node().equals(d.to())).isEmpty())", replace: ""}
-- {rule: an owner that has not synced keeps its identity from the previous config, file: agents/AssignmentPlanner.java, find: "record.mandate().flatMap(VotingRecord::config).stream(), previous.stream()", replace: "record.mandate().flatMap(VotingRecord::config).stream(), Stream.<VotingConfig>empty()"}
 - {rule: a group with withdrawn votes gets no config, file: agents/AssignmentPlanner.java, find: "runningClaim.filter(_ -> !withdrawn)", replace: "runningClaim"}
 - {rule: handover config is assigned while the agents are being removed, file: agents/AssignmentPlanner.java, find: "recorded.or(", replace: "Optional.<VotingConfig>empty().or("}
 - {rule: each pair of members has its own key, file: agents/PairKeys.java, find: "name(self), name(peer)", replace: '"", ""'}
 - {rule: a pair key is exclusive only if the peer has it, file: agents/PairKeys.java, find: "hasPairKeys.test(peer)", replace: "true"}
-- {rule: one lost packet does not withdraw the votes, file: agents/PeerConnectivity.java, find: "majoritySyncedAt.filter(t -> now.minus(t).compareTo(VOTE_ROUND) >= 0).isPresent()", replace: "majoritySyncedAt.isPresent()"}
-- {rule: the backoff is reset after a long healthy period, file: agents/PeerConnectivity.java, find: "now.minus(before.since()).compareTo(doubled) >= 0", replace: "false"}
-- {rule: only syncs after the partition began show that the voters are up, file: agents/PeerConnectivity.java, find: ".filter(v -> lastSync.containsKey(v) && lastSync.get(v).compareTo(since) >= 0)", replace: ""}
 - {rule: a token is verified only under its own service account, file: agents/TokenVerifier.java, find: ".filter(account::equals)", replace: ""}

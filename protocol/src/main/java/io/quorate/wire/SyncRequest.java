@@ -3,10 +3,16 @@ package io.quorate.wire;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.quorate.core.agents.AgentReport;
+import io.quorate.core.record.VotingRecord;
+import io.quorate.core.state.AgentObservations;
+import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
 import io.quorate.json.Json;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -84,12 +90,13 @@ public record SyncRequest(long number, String address, int port, @JsonProperty("
             exitedContainers = Objects.requireNonNullElse(exitedContainers, Set.of());
         }
 
-        /** Returns whether no node relies on this node's vote. */
-        public boolean hasFreeVote() {
-            return votedFor.isEmpty();
+        private AgentReport.Group toReport() {
+            var guarded = config().map(config -> new VotingRecord(config.epoch(), Optional.of(config), guardedPods));
+            return new AgentReport.Group(epoch, leaseHeld, Optional.ofNullable(majorityReachable), votedFor,
+                    sealedEpoch, thaws == null ? 0 : thaws,
+                    new AgentObservations.Pods(guarded, Set.copyOf(unguardedPods), Set.copyOf(revokedPods),
+                            Set.copyOf(unrequestedPods), Set.copyOf(exitedContainers)));
         }
-
-        public boolean reachesMajority() { return Boolean.TRUE.equals(majorityReachable); }
 
         public Optional<VotingConfig> config() {
             return Optional.ofNullable(configJson).map(VotingConfigJson::toConfig);
@@ -114,7 +121,10 @@ public record SyncRequest(long number, String address, int port, @JsonProperty("
         return new SyncRequest(number, address, port, knownVersion, groups, newError, withoutPairKeys);
     }
 
-    public Map<String, GroupState> groupsByUid() {
-        return groups.stream().collect(Collectors.toMap(GroupState::uid, g -> g, (_, last) -> last));
+    /** @throws IllegalArgumentException if the address or port is invalid */
+    public AgentReport toReport(String node, Duration receivedAt) {
+        return new AgentReport(new Member(node, number), new InetSocketAddress(InetAddress.ofLiteral(address), port),
+                receivedAt, Objects.requireNonNullElse(error, ""), Optional.ofNullable(withoutPairKeys),
+                groups.stream().collect(Collectors.toMap(GroupState::uid, GroupState::toReport, (_, last) -> last)));
     }
 }

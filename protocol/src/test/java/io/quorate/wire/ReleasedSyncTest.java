@@ -36,7 +36,7 @@ class ReleasedSyncTest {
                 .returns(Set.of(), SyncRequest.GroupState::revokedPods)
                 .returns("worker-1", SyncRequest.GroupState::votedFor)
                 .returns(6L, SyncRequest.GroupState::sealedEpoch)
-                .returns(true, SyncRequest.GroupState::reachesMajority);
+                .returns(true, SyncRequest.GroupState::majorityReachable);
         assertThat(Json.write(request)).isEqualTo(sample);
     }
 

@@ -12,7 +12,9 @@ public interface Agents {
     /** The implementation for an installation without agents. */
     Agents NONE = new Agents() {
         @Override
-        public AgentObservations observations(Declaration declared, GroupRecord record) { return AgentObservations.NONE; }
+        public AgentObservations observations(Declaration declared, GroupRecord record) {
+            return AgentObservations.NONE;
+        }
 
         @Override
         public void seal(String groupUid, VotingConfig config) {}

@@ -8,7 +8,6 @@ import io.quorate.agents.AgentRegistry;
 import io.quorate.agents.AgentSyncHandler;
 import io.quorate.core.Given;
 import io.quorate.core.spec.Declaration;
-import io.quorate.core.state.Recorded;
 import io.quorate.core.voting.LeaseTiming;
 import io.quorate.wire.SyncRequest;
 import java.io.IOException;
@@ -69,7 +68,7 @@ class NineNodesTest {
             var state = Given.of("group: {name: %1$s, uid: %1$s, nodes: [%2$s]}%nrecord: {epoch: 1, claim: held n%3$s}"
                     .formatted(name, nodes.stream().map(n -> "n" + n).collect(Collectors.joining(", ")),
                             nodes.getFirst()));
-            leader.registry().updateGroup(state.declared(), ((Recorded.Present) state.recorded()).record());
+            leader.registry().recordPlan(state);
         });
 
         for (var node : EXPECTED_GROUPS.entrySet()) {

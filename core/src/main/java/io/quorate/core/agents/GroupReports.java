@@ -1,0 +1,128 @@
+package io.quorate.core.agents;
+
+import io.quorate.core.agents.AgentReport.Group;
+import io.quorate.core.record.Claim;
+import io.quorate.core.record.GroupRecord;
+import io.quorate.core.record.Lists;
+import io.quorate.core.record.VotingRecord;
+import io.quorate.core.state.AgentObservations;
+import io.quorate.core.state.AgentObservations.Pods;
+import io.quorate.core.state.AgentObservations.Seal;
+import io.quorate.core.state.QuorumLease;
+import io.quorate.core.voting.Member;
+import io.quorate.core.voting.VotingConfig;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the latest reports show about one group, given its record. The active node is the one that the latest claim names. */
+public record GroupReports(String uid, GroupRecord record, LatestReports latest) {
+
+    public Set<String> ownersAndActiveNode() {
+        return Stream.concat(record.owners().stream(), activeNode().stream()).collect(Collectors.toSet());
+    }
+
+    Optional<String> activeNode() { return record.claim().map(Claim::node); }
+
+    boolean isActive(String node) { return activeNode().filter(node::equals).isPresent(); }
+
+    Optional<AgentReport> activeAgent() { return activeNode().flatMap(latest::of); }
+
+    Optional<Group> activeReport() { return activeAgent().flatMap(agent -> agent.group(uid)); }
+
+    /** Returns the config that the active node reports for the current epoch. */
+    public Optional<VotingConfig> reportedConfig() {
+        return activeReport().flatMap(Group::config).filter(config -> config.epoch() == record.epoch());
+    }
+
+    boolean isClaimCurrent() { return record.claim().filter(claim -> claim.epoch() == record.epoch()).isPresent(); }
+
+    boolean reports(Member voter, Predicate<Group> condition) {
+        return latest.of(voter).flatMap(agent -> agent.group(uid)).filter(condition).isPresent();
+    }
+
+    boolean recentlyReports(Member voter, Predicate<Group> condition) {
+        return latest.isConnected(voter) && reports(voter, condition);
+    }
+
+    private boolean isSealQuorum(Predicate<Member> condition) {
+        return record.mandate().filter(voting -> voting.isSealQuorum(condition)).isPresent();
+    }
+
+    private Optional<VotingRecord> currentVoting() {
+        return record.mandate().filter(voting -> voting.epoch() == record.epoch() && record.claim().isPresent());
+    }
+
+    private boolean anyVoter(Predicate<Member> condition) {
+        return currentVoting().filter(voting -> Lists.any(voting.voters(), condition)).isPresent();
+    }
+
+    private boolean holderReports(Predicate<Group> condition) {
+        return anyVoter(voter -> isActive(voter.node()) && recentlyReports(voter, condition));
+    }
+
+    private boolean holdsLease(Group report) {
+        return report.leaseHeld()
+                && currentVoting().flatMap(v -> report.config().filter(v.configs()::contains)).isPresent();
+    }
+
+    private boolean syncedAfterActiveNode(Member voter) {
+        return latest.of(voter).orElseThrow().receivedAt().compareTo(activeAgent().orElseThrow().receivedAt()) > 0;
+    }
+
+    /** A voter that is not connected may have voted again since its report. */
+    boolean areVotesFree() {
+        return isSealQuorum(voter -> recentlyReports(voter, Group::hasFreeVote));
+    }
+
+    /** A seal is final, so its report counts at any age. If the holder and the free voters disagree, the newer reports decide. */
+    QuorumLease lease(Optional<Duration> freeSince, boolean isolated) {
+        return record.mandate().flatMap(VotingRecord::config).<QuorumLease>map(config -> {
+            Predicate<Group> hasSealed = report -> report.sealedEpoch() >= config.epoch();
+            if (isSealQuorum(voter -> reports(voter, hasSealed))) {
+                return new QuorumLease.Sealed(config, freeSince, holderReports(hasSealed));
+            }
+            if (!isolated && holderReports(this::holdsLease)) {
+                return new QuorumLease.Held();
+            }
+            return freeSince.isPresent() ? new QuorumLease.Free(config, freeSince.get()) : new QuorumLease.Unknown();
+        }).orElseGet(QuorumLease.Unknown::new);
+    }
+
+    /** Returns the active node if it has lost its lease without reporting it, as a connected agent does before the votes become free. */
+    Optional<String> isolatedNode(Set<GroupVotes.Vote> unreported) {
+        return activeNode().filter(_ -> currentVoting().isPresent() && areVotesFree()).filter(node -> {
+            if (activeAgent().isEmpty()) {
+                return latest.remainingStartupGrace().isEmpty();
+            }
+            // A first vote counts once it has expired. Until then, the other votes may be free because they are yet to be cast.
+            var hadVotes = activeReport().filter(this::holdsLease).isPresent()
+                    || anyVoter(v -> unreported.contains(new GroupVotes.Vote(v.node(), node))
+                            && reports(v, Group::hasFreeVote));
+            return hadVotes && isSealQuorum(v -> reports(v, Group::hasFreeVote) && syncedAfterActiveNode(v));
+        });
+    }
+
+    /** Returns the voters that reported a free vote before the active node last reported a valid lease. */
+    public List<Member> staleFreeVoters() {
+        var voters = activeReport().filter(Group::leaseHeld).flatMap(Group::config).map(VotingConfig::voters);
+        return Lists.filter(voters.orElse(List.of()), v -> reports(v, Group::hasFreeVote) && !syncedAfterActiveNode(v));
+    }
+
+    Seal seal(Optional<VotingConfig> requested) {
+        return new Seal(requested.isPresent() && requested.equals(record.mandate().flatMap(VotingRecord::config)),
+                currentVoting().isPresent() && isSealQuorum(v -> !isActive(v.node())
+                        && recentlyReports(v, _ -> latest.of(v).orElseThrow().canRevokeVotes())),
+                latest.isNewLeader() && anyVoter(v -> !isActive(v.node()) && latest.of(v.node()).isEmpty()));
+    }
+
+    Pods pods() {
+        var pods = activeReport().filter(_ -> isClaimCurrent()).map(Group::pods).orElse(AgentObservations.NONE.pods());
+        return new Pods(pods.guarded().filter(guarded -> guarded.epoch() == record.epoch()), pods.unguarded(),
+                pods.revoked(), pods.unrequested(), pods.exitedContainers());
+    }
+}

@@ -1,0 +1,9 @@
+story: "The active node has reported that its lease expired, so it is not isolated."
+group: {nodes: [n1, n2, n3]}
+nodes: {n1: "silent 12s"}
+record: {epoch: 2, claim: held n1, instances: [db-0 on n1], votes: [db-0]}
+pods: {db-0: "on n1, held, epoch 2, ready"}
+reports:
+- {ago: 15s, from: n1, lease: true}
+- {ago: 3s, from: n1, lease: false, reaches: false}
+- {ago: 1s, from: n2 and n3, vote: free}

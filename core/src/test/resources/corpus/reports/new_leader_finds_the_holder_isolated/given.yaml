@@ -1,0 +1,8 @@
+story: "The votes are free, and the agent of the active node has had time to find the new operator. The group leaves."
+group: {nodes: [n1, n2, n3]}
+nodes: {n1: "unproven 10s"}
+record: {epoch: 2, claim: held n1, instances: [db-0 on n1], votes: [db-0]}
+pods: {db-0: "on n1, held, epoch 2, ready"}
+reports:
+- {ago: 10s, operator: starts}
+- {ago: 8s, from: n2 and n3, vote: free}

@@ -1,0 +1,10 @@
+story: "The voters have returned, and the active node needs a round to reach them. A later lost packet starts a new suspicion. The votes stay."
+group: {nodes: [n1, n2, n3]}
+record: {epoch: 2, claim: held n1, instances: [db-0 on n1], votes: [db-0]}
+pods: {db-0: "on n1, held, epoch 2, ready"}
+reports:
+- {ago: 18s, from: n1, lease: true, reaches: false}
+- {ago: 3s, from: n2 and n3, vote: n1}
+- {ago: 3s, from: n1, lease: false, reaches: false}
+- {ago: 2s, from: n1, lease: true}
+- {ago: 0s, from: n1, lease: true, reaches: false}

@@ -1,0 +1,28 @@
+- {rule: agents of the last release cannot revoke votes, file: core/agents/AgentReport.java, find: "withoutPairKeys.isPresent() &&", replace: ""}
+- {rule: the seal of a lower epoch does not count, file: core/agents/GroupReports.java, find: ">= config.epoch()", replace: "> 0"}
+- {rule: a free vote does not count after the sync timeout, file: core/agents/GroupReports.java, find: "recentlyReports(voter, Group::hasFreeVote)", replace: "reports(voter, Group::hasFreeVote)"}
+- {rule: free votes from before the lease do not isolate the active node, file: core/agents/GroupReports.java, find: "&& syncedAfterActiveNode(v)", replace: ""}
+- {rule: a voter with a stale free vote syncs again, file: core/agents/GroupReports.java, find: "&& !syncedAfterActiveNode(v)", replace: "&& false"}
+- {rule: no free vote is stale while the active node has no lease, file: core/agents/GroupReports.java, find: ".filter(Group::leaseHeld)", replace: ""}
+- {rule: a node that reports the loss of its lease is not isolated, file: core/agents/GroupReports.java, find: "report.leaseHeld() &&", replace: ""}
+- {rule: only a seal of the holder itself shows that its agent lives, file: core/agents/GroupReports.java, find: "holderReports(hasSealed)", replace: "holderReports(_ -> true)"}
+- {rule: one seal does not seal the epoch, file: core/agents/GroupReports.java, find: "isSealQuorum(voter -> reports(voter, hasSealed))", replace: "anyVoter(voter -> reports(voter, hasSealed))"}
+- {rule: the last report of an isolated node is no valid lease, file: core/agents/GroupReports.java, find: "!isolated &&", replace: ""}
+- {rule: a holder gets time to find a new operator, file: core/agents/GroupReports.java, find: "latest.remainingStartupGrace().isEmpty()", replace: "true"}
+- {rule: revoked votes are not mistaken for a closed port, file: core/agents/GroupVotes.java, find: "&& !config.equals(configToSeal)", replace: ""}
+- {rule: a sync ends the isolation of its node, file: core/agents/GroupVotes.java, find: "r.receivedAt().compareTo(nodes.get(n)) >= 0", replace: "false"}
+- {rule: the seal of a node that has lost its disk does not count, file: core/agents/LatestReports.java, find: "report.member().equals(member)", replace: "true"}
+- {rule: votes are not withdrawn while another node holds them, file: core/agents/PeerConnectivity.java, find: "r.hasFreeVote() || group.isActive(r.votedFor())", replace: "true"}
+- {rule: withdrawn votes are retried only after a backoff, file: core/agents/PeerConnectivity.java, find: "!group.latest().hasElapsed(b.length(), b.since())", replace: "false"}
+- {rule: withdrawn votes are retried only if the peers are reachable, file: core/agents/PeerConnectivity.java, find: "group.activeReport().flatMap(AgentReport.Group::reachesMajority).orElse(false)", replace: "true"}
+- {rule: one lost packet does not withdraw the votes, file: core/agents/PeerConnectivity.java, find: "latest.hasElapsed(VOTE_ROUND, at)", replace: "true"}
+- {rule: the backoff is reset after a long healthy period, file: core/agents/PeerConnectivity.java, find: "!latest.hasElapsed(last.length().multipliedBy(2), last.since())", replace: "true"}
+- {rule: only syncs after the partition began show that the voters are up, file: core/agents/PeerConnectivity.java, find: "r.receivedAt().compareTo(partition.since()) >= 0", replace: "true"}
+- {rule: a group whose spec no longer allows votes gets a new epoch, file: core/agents/VoterSelection.java, find: "|| mustEndVotes", replace: ""}
+- {rule: no new epoch is due while most new voters do not sync, file: core/agents/VoterSelection.java, find: "latest::isConnected", replace: "_ -> true"}
+- {rule: no new epoch is due while the active node does not sync, file: core/agents/VoterSelection.java, find: ".filter(latest::isRecent)", replace: ""}
+- {rule: a group without agents on all owners runs without votes, file: core/agents/VoterSelection.java, find: "&& voters.size() == record.owners().size()", replace: ""}
+- {rule: two owners have no votes, file: core/agents/VoterSelection.java, find: "record.owners().size() >= VotingConfig.MIN_VOTERS", replace: "true"}
+- {rule: a group that may run without quorum has no votes, file: core/agents/VoterSelection.java, find: "&& quorum.onLoss() == QuorumPolicy.OnLoss.SUSPEND", replace: ""}
+- {rule: a group that may run with half of its nodes has no votes, file: core/agents/VoterSelection.java, find: "&& !halfSuffices &&", replace: "&&"}
+- {rule: an owner that has not synced keeps its identity from the previous config, file: core/agents/VoterSelection.java, find: "record.mandate().flatMap(VotingRecord::config).stream(), previous.stream()", replace: "record.mandate().flatMap(VotingRecord::config).stream(), Stream.<VotingConfig>empty()"}
