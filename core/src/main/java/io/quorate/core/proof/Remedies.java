@@ -19,7 +19,7 @@ public final class Remedies {
     public static String remedy(Situation s, Instance instance) {
         var node = instance.node();
         var seen = s.node(node);
-        if (undeleted(s, instance)) {
+        if (undeleted(s, instance) && !s.replaced(instance)) {
             return "If " + node + " comes back, the pod keeps running there. To give the pod up, run `kubectl -n "
                     + s.declared().namespace() + " delete pod " + instance.pod() + " --wait=false`.";
         }
@@ -103,7 +103,7 @@ public final class Remedies {
 
     /** Whether it is not for Quorate to delete it, though nothing else would begin its end. */
     public static boolean undeleted(Situation s, Instance instance) {
-        return (instance.ungated() || s.declared().deleting()) && !s.replaced(instance)
+        return (instance.ungated() || s.declared().deleting())
                 && s.pod(instance).filter(p -> !p.deleted()).isPresent();
     }
 

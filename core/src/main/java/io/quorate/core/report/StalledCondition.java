@@ -140,7 +140,7 @@ final class StalledCondition {
                 .filter(i -> s.pod(i).isEmpty() || s.lost(i.node()) || s.stillDown(i.node()) || s.replaced(i)
                         || Fencing.overdue(s, i))
                 .filter(i -> s.node(i.node()).filter(n -> n.fencer() != ObservedNode.Fencer.PERSON
-                        && Fencing.underWay(s, n, i)).isEmpty())
+                        && s.pod(i).map(ObservedPod::deleted).orElse(true) && Fencing.underWay(s, n, i)).isEmpty())
                 .filter(i -> s.replaced(i) || unknown(s, i) || s.node(i.node()).filter(n -> helped(s, i, n)).isEmpty())
                 .toList();
         var waits = s.declared().run() == Declaration.Run.PAUSED || !s.quorum().yes();
