@@ -199,7 +199,7 @@ final class StalledCondition {
         }
         return s.declaredOff(node) || s.lost(node.name()) && s.provable(node) && !failed && !asked
                 || Revocation.applies(s, node) && !fenceIsOnlyRemedy(s, node) || Sealing.awaitsVoters(s, node)
-                || s.agentAloneIsLost(node) && !Fencing.overdue(s, instance)
+                || s.agentAloneIsLost(node) && s.pod(instance).isPresent() && !Fencing.overdue(s, instance)
                 || node.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced) && !failed && !asked
                         && Fencing.needed(s, instance);
     }
