@@ -361,6 +361,19 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
                         .filter(r -> !r.since().plus(AGENT_FOLLOWS).isAfter(state.now())).isPresent();
     }
 
+    /** Returns whether the stop of an instance on a node that is down can be proven without a fence. */
+    public boolean provableWithoutFence(Instance instance, ObservedNode node) {
+        var confirmed = declared().accepts(Evidence.Kind.Attested) && Lists.any(node.fences(),
+                fence -> fence.kind() == Evidence.Kind.Attested && fence.state() == ObservedFence.State.SUCCEEDED
+                        && fence.covers().contains(instance.podUid())
+                        && (!node.exists() || fence.machine().bootId().equals(node.machine().bootId())));
+        return (lost(node.name()) || stillDown(node.name()))
+                && ((lost(node.name()) ? sealable(instance) : guarded(instance))
+                        || (confirmed || declaredOff(node)) && !replaced(instance)
+                        || declared().accepts(Evidence.Kind.Unfenced)
+                        || !node.exists() && declared().accepts(Evidence.Kind.NodeDeleted));
+    }
+
     /** Whether there is any way, without a person, to prove what ran there stopped. */
     public boolean provable(ObservedNode node) {
         return declaredOff(node) || all(node, this::sealable) || attested(node)

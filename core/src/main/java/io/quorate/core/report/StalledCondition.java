@@ -136,7 +136,7 @@ final class StalledCondition {
         }
         var lost = doubts.stream().map(Doubt::instance)
                 // What no node has taken yet needs no proof but its deletion.
-                .filter(i -> !s.revocable(i) && !awaitsReplacementEvidence(s, i))
+                .filter(i -> !s.revocable(i) && !awaitsReplacementEvidence(s, i) && !needsNoFence(s, i))
                 .filter(i -> s.pod(i).isEmpty() || s.lost(i.node()) || s.stillDown(i.node()) || s.replaced(i)
                         || Fencing.overdue(s, i))
                 .filter(i -> s.node(i.node()).filter(n -> n.fencer() != ObservedNode.Fencer.PERSON
@@ -148,6 +148,13 @@ final class StalledCondition {
                 ? Optional.empty()
                 : refuse(Reason.FenceNeeded, Sentences.join(FailoverProgress.doubts(s, doubts), remedies(s, lost),
                         FailoverProgress.destination(s)));
+    }
+
+    private static boolean needsNoFence(Situation s, Instance instance) {
+        return !Remedies.undeleted(s, instance) && s.node(instance.node())
+                .filter(n -> s.provableWithoutFence(instance, n) || Sealing.awaitsVoters(s, n)
+                        || Revocation.applies(s, n) && !fenceIsOnlyRemedy(s, n))
+                .isPresent();
     }
 
     private static boolean awaitsReplacementEvidence(Situation s, Instance instance) {
