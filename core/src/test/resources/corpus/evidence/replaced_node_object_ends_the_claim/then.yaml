@@ -10,12 +10,12 @@ active: "n202, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (a different machine now has that name). A different machine now has the name n202 and cannot report on the old one. Make sure that the machine with system UUID system-n202 is powered off, then run `kubectl -n shop delete pod db-0 --wait=false` and `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
+  Ready: FALSE EvidenceMissing — db-0 may still be running on n202 (a different machine now has that name).
   Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
   Active: FALSE EvidenceMissing — db-0 may still be running on n202 (a different machine now has that name).
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (a different machine now has that name).
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (a different machine now has that name). A different machine now has the name n202 and cannot report on the old one. Make sure that the machine with system UUID system-n202 is powered off, then run `kubectl -n shop delete pod db-0 --wait=false` and `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
+  Stalled: FALSE NoPersonNeeded
   ReadyToFailOver: "TRUE SuccessorReady — If n202 fails, the group starts on n208 once n202's Node object is deleted."
 votes:
   n202: "counted, ACTIVE Claimed"

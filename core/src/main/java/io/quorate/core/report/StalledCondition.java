@@ -17,6 +17,7 @@ import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.record.Sentences;
 import io.quorate.core.record.Workload;
 import io.quorate.core.report.Report.Doubt;
+import io.quorate.core.rules.ClaimReview;
 import io.quorate.core.rules.Failover;
 import io.quorate.core.rules.NextPod;
 import io.quorate.core.rules.OwnerChange;
@@ -158,7 +159,8 @@ final class StalledCondition {
     }
 
     private static boolean awaitsReplacementEvidence(Situation s, Instance instance) {
-        return s.replacementIsEvidence(instance) && s.pod(instance).filter(ObservedPod::deleted).isPresent()
+        return s.replacementIsEvidence(instance) && !Remedies.undeleted(s, instance)
+                && s.pod(instance).filter(p -> p.deleted() || ClaimReview.canRestart(s)).isPresent()
                 && !Fencing.overdue(s, instance);
     }
 

@@ -99,9 +99,10 @@ public final class ClaimReview {
 
     /** Returns whether the pods of a replaced machine can be proven stopped and started again without an administrator. */
     private static boolean survivesReplacement(Situation s) {
-        return !Lists.any(s.record().unsettled(), i -> !s.revocable(i) && !s.replacementIsEvidence(i)) && !s.bare()
-                && StartBlockers.anywhere(s).isEmpty();
+        return !Lists.any(s.record().unsettled(), i -> !s.revocable(i) && !s.replacementIsEvidence(i)) && canRestart(s);
     }
+
+    public static boolean canRestart(Situation s) { return !s.bare() && StartBlockers.anywhere(s).isEmpty(); }
 
     /** Whether somebody else is about to reboot the claimed node, or to switch it off. */
     public static boolean urgent(Situation s) {
