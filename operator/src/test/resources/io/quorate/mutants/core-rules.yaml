@@ -27,7 +27,7 @@
 - {rule: failback waits for the window, file: core/rules/Failback.java, find: "return window.get().open() ?", replace: "return true ?"}
 - {rule: a home that failed is tried ever more rarely, file: core/rules/Failback.java, find: "if (failed.isPresent()) {", replace: "if (false) {"}
 - {rule: nobody leaves for another place than it would be given, file: core/rules/Failback.java, find: ".filter(t::equals)", replace: ""}
-- {rule: a node that is lost is left only where proof can come, file: core/rules/Failover.java, find: "s.provable(node) ||", replace: "true ||"}
+- {rule: a node that is lost is left only where proof can come, file: core/rules/Failover.java, find: "if (isProvable(s, node))", replace: "if (true)"}
 - {rule: a removed owner is left, file: core/rules/Failover.java, find: "if (!s.mayRun(node.name())) {", replace: "if (false) {"}
 - {rule: a node that answers is kept while nothing could start elsewhere, file: core/rules/Failover.java, find: ": ClaimReview.inTheWay(s);", replace: ": Optional.<Refusal>empty();"}
 - {rule: a lost node is given up only where the group could start afterwards, file: core/rules/Failover.java, find: "StartBlockers.after(s, node.name()).filter(Refusal::lasting)", replace: "Optional.<Refusal>empty()"}

@@ -15,7 +15,6 @@ import io.quorate.core.proof.Remedies;
 import io.quorate.core.proof.Sequence;
 import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
-import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.Sentences;
@@ -305,7 +304,7 @@ final class Conditions {
             return "";
         }
         return "Node " + node + " is not Ready"
-                + (sight.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced) || Revocation.applies(s, sight)
+                + (Failover.isProvable(s, sight) || Revocation.applies(s, sight)
                         ? Failover.refusal(s).map(r -> ", but the group cannot leave it. " + r.message()).orElse(".")
                         : Failover.unfenced(sight));
     }

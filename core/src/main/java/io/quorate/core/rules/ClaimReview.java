@@ -99,7 +99,8 @@ public final class ClaimReview {
 
     /** Returns whether the pods of a replaced machine can be proven stopped and started again without an administrator. */
     private static boolean survivesReplacement(Situation s) {
-        return !Lists.any(s.record().unsettled(), i -> !s.revocable(i) && !s.replacementIsEvidence(i)) && canRestart(s);
+        return s.record().unsettled().stream().allMatch(i -> s.revocable(i)
+                || s.node(i.node()).filter(n -> Failover.isProvable(s, n)).isPresent()) && canRestart(s);
     }
 
     public static boolean canRestart(Situation s) { return !s.bare() && StartBlockers.anywhere(s).isEmpty(); }

@@ -1,13 +1,17 @@
 package io.quorate.core.rules;
 
 import io.quorate.core.owners.Situation;
+import io.quorate.core.proof.Fencing;
 import io.quorate.core.proof.Remedies;
 import io.quorate.core.proof.Sealing;
 import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Evidence;
+import io.quorate.core.record.Instance;
+import io.quorate.core.record.Lists;
 import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.ObservedNode;
+import io.quorate.core.state.ObservedPod;
 import io.quorate.core.step.Refusal;
 import java.util.Optional;
 
@@ -55,14 +59,11 @@ public final class Failover {
         if (!owner) {
             return Optional.empty();
         }
-        // Of a node whose kubelet responds, only a fence can give evidence without a revocation.
-        var provable = s.lost(node.name())
-                ? s.provable(node) || s.agentAloneIsLost(node)
-                : node.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced);
-        if (provable) {
+        if (isProvable(s, node)) {
             return Optional.empty();
         }
-        if (Revocation.applies(s, node)) {
+        var awaitsDeletion = Lists.any(s.record().unsettled(), i -> i.node().equals(node.name()) && awaitsDeletion(s, i));
+        if (!awaitsDeletion && Revocation.applies(s, node)) {
             return Revocation.obstacle(s, node).map(r -> r.to("Failover from " + node.name()));
         }
         if (Sealing.awaitsVoters(s, node)) {
@@ -71,6 +72,32 @@ public final class Failover {
         }
         return refuse(node, Reason.EvidenceMissing,
                 s.lost(node.name()) ? remedy(s) : "Node " + node.name() + " is not Ready" + unfenced(node));
+    }
+
+    /** Returns whether the stop of each instance on the node can be proven without a revocation. */
+    public static boolean isProvable(Situation s, ObservedNode node) {
+        return s.record().unsettled(i -> i.node().equals(node.name()) && !s.revocable(i)).stream()
+                .allMatch(i -> !awaitsDeletion(s, i) && isProvable(s, i, node));
+    }
+
+    private static boolean awaitsDeletion(Situation s, Instance i) {
+        return (s.lost(i.node()) || s.replaced(i)) && !s.revocable(i) && Remedies.undeleted(s, i);
+    }
+
+    private static boolean isProvable(Situation s, Instance i, ObservedNode node) {
+        var inTime = s.pod(i).isPresent() && !Fencing.overdue(s, i);
+        var deleted = s.pod(i).map(ObservedPod::deleted).orElse(true);
+        if (s.provableWithoutFence(i, node)
+                || deleted && node.fencer() != ObservedNode.Fencer.PERSON && Fencing.underWay(s, node, i)) {
+            return true;
+        }
+        if (s.replaced(i)) {
+            return s.replacementIsEvidence(i) && inTime && (deleted || ClaimReview.canRestart(s));
+        }
+        return inTime && (s.online(node.name()) || s.agentAloneIsLost(node))
+                || node.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced)
+                        && (node.exists() || !i.machine().bootId().isEmpty())
+                        && (s.lost(node.name()) || inTime || Fencing.needed(s, i));
     }
 
     /** The same for what is told: only where nothing else keeps the group from moving. */
