@@ -10,7 +10,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "TRUE SuccessorReady — If n1 fails, the group starts on n4 once n1 has lost its votes. If the node only loses its connection to the API server, the group fails over once an administrator has powered it off."
+  ReadyToFailOver: "FALSE NoFencing — If n1 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node. Or wait for the other voters: too few of them are online to seal the epoch."
   OwnersSelected: FALSE ReplacementPending — Owner n3 is cordoned. The owners change once the agents have applied the previous change.
 votes:
   n1: "counted, ACTIVE Claimed"

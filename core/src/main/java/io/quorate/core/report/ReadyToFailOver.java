@@ -94,7 +94,7 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
                         : Optional.empty())
                 .orElseGet(() -> TYPE.no(Reason.NoFencing, "If " + node.name()
                         + " failed, an administrator would have to confirm that it is powered off. "
-                        + remedy(node.fencer()) + votes(s)));
+                        + remedy(node.fencer()) + votes(s, node)));
     }
 
     private static Condition promise(Situation s, Situation then, ObservedNode node, String proof) {
@@ -154,7 +154,7 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
     }
 
     /** How the agents of its nodes could prove it. */
-    private static String votes(Situation s) {
+    private static String votes(Situation s, ObservedNode node) {
         var testimony = s.state().agents();
         if (Lists.any(s.record().unsettled(),
                 i -> s.record().guards(i) && !s.guarded(i))) {
@@ -163,6 +163,9 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
                     .map(why -> ", if delayed writes from the old node cannot harm your data. They are possible because "
                             + why + ".")
                     .orElse(", so that the agents can prove the stop.");
+        }
+        if (testimony.availability().unavailable().isEmpty() && s.guarded(node)) {
+            return " Or wait for the other voters: too few of them are online to seal the epoch.";
         }
         if (!testimony.availability().complete()) {
             return testimony.availability().unavailable().isEmpty()
@@ -193,7 +196,10 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
                     .of(" has lost its votes. The other nodes also stop voting for it if only its kubelet fails");
         }
         var without = withoutVotes(s, node);
-        return s.guarded(node)
+        var agents = s.state().agents().availability();
+        return s.guarded(node) && (s.state().agents().seal().revocable() || s.record().mandate().orElseThrow()
+                .isSealQuorum(v -> !v.node().equals(node.name()) && !agents.unavailable().containsKey(v.node())
+                        && s.online(v.node())))
                 ? Optional.of(" has lost its votes. If the node only loses its connection"
                         + " to the API server, the group fails over once "
                         + without.map(w -> node.name() + w).orElse("an administrator has powered it off"))
