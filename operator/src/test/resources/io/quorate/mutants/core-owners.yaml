@@ -51,8 +51,6 @@
 - {rule: what was let through is not told of as found, file: core/owners/Situation.java, find: "i -> !i.ungated() || i.settled() || pod.epoch().isEmpty()", replace: "i -> true"}
 - {rule: nothing is decided on a record that contradicts itself, file: core/owners/Situation.java, find: "withOwners(given.sensible())", replace: "withOwners(given)"}
 - {rule: only a silent node can be declared off, file: core/owners/Situation.java, find: "node.exists() && node.silent(state.grace()) && node.outOfService()", replace: "node.exists() && node.outOfService()"}
-- {rule: a person's word is for one boot, file: core/owners/Situation.java, find: "(!node.exists() || f.machine().bootId().equals(node.machine().bootId()))", replace: "true"}
-- {rule: a person's word helps only those that it names, file: core/owners/Situation.java, find: "&& there.stream().allMatch(i -> Lists.any(words, f -> f.covers().contains(i.podUid())))", replace: ""}
 - {rule: what is stopped is made again before it could start elsewhere, file: core/owners/Situation.java, find: "pods.add(pod.madeAgain());", replace: ""}
 - {rule: a pod that is set aside is not let through, file: core/owners/Situation.java, find: "if (pod.wanted()) {", replace: "if (!pod.deleted() && !pod.stale()) {"}
 - {rule: what was held and set aside is taken back once the record is lost, file: core/owners/Situation.java, find: "p -> p.gate() && p.held() && !p.deleted()", replace: "p -> p.gate() && p.held() && p.wanted()"}
@@ -61,8 +59,6 @@
 - {rule: only the licence that the record tells of proves anything, file: core/owners/Situation.java, find: "record.mandate().flatMap(VotingRecord::config).equals(licence) &&", replace: ""}
 - {rule: late writes to a volume that others write have to be accepted, file: core/owners/Situation.java, find: "&& !state.surroundings().shared().containsKey(instance.podUid())", replace: ""}
 - {rule: who asks for a fence gets no proof by votes, file: core/owners/Situation.java, find: "!declared().fencing().named()", replace: "declared().accepts(Evidence.Kind.NodeFenced)"}
-- {rule: what may go on is not deleted for a kubelet that fell silent with its votes, file: core/owners/Situation.java, find: "state.downAfter().plus(AGENT_FOLLOWS)", replace: "Duration.ZERO"}
-- {rule: the agent of a node that is back has its time, file: core/owners/Situation.java, find: "r.since().plus(AGENT_FOLLOWS)", replace: "r.since()"}
 - {rule: a group is suspended once its lease is lost, file: core/owners/Situation.java, find: "state.agents().lease().held() &&", replace: ""}
 - {rule: all owners are waited for until the settling time is over, file: core/owners/Startup.java, find: "return over.isAfter(s.state().now())", replace: "return false"}
 - {rule: the settling time begins with the quorum, file: core/owners/Startup.java, find: "enough(s).filter(s.record().since()::isBefore).orElse(s.record().since())", replace: "s.record().since()"}

@@ -3,7 +3,7 @@
 - {rule: a fence covers only what is deleted, file: core/proof/Fencing.java, find: "return deleted && !s.replaced", replace: "return !s.replaced"}
 - {rule: the node record notes a fence before it is asked for, file: core/proof/Fencing.java, find: "return noted.isPresent() ?", replace: "return false ?"}
 - {rule: a node that answers is fenced only when a stop is overdue, file: core/proof/Fencing.java, find: "|| overdue(s, instance) &&", replace: "|| deleted &&"}
-- {rule: a word that the group does not accept keeps no fence away, file: core/proof/Fencing.java, find: "believed(s, node).filter(f -> machine", replace: "node.fences().stream().filter(f -> machine"}
+- {rule: a word that the group does not accept keeps no fence away, file: core/proof/Fencing.java, find: "believed(s, node).stream().filter(f -> machine", replace: "node.fences().stream().filter(f -> machine"}
 - {rule: no node is switched off because nobody knows who wrote what it says, file: core/proof/Fencing.java, find: "&& s.pod(instance).filter(ObservedPod::endedByUnknown).isEmpty()", replace: ""}
 - {rule: a machine whose node is only just gone is not fenced, file: core/proof/Fencing.java, find: "return settledDown(s, node) &&", replace: "return"}
 - {rule: a stop that hangs after a silence needs a fence of its own, file: core/proof/Fencing.java, find: "f.urgent() || s.silent(node.name())", replace: "true"}

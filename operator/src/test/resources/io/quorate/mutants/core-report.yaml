@@ -9,12 +9,11 @@
 - {rule: exclusive is not said beside what the record does not know, file: core/report/Conditions.java, find: "if (!s.unknowns().isEmpty() && !s.declared().deleting()) {", replace: "if (false) {"}
 - {rule: ready means that nothing else may run, file: core/report/Conditions.java, find: "if (exclusive.answer() != Answer.TRUE) {", replace: "if (false) {"}
 - {rule: ready means quorate, file: core/report/Conditions.java, find: "if (quorate.answer() == Answer.FALSE) {", replace: "if (false) {"}
-- {rule: nothing is said to be active on a node that is lost, file: core/report/Conditions.java, find: "if (s.lost(held.get().node()) ||", replace: "if ("}
+- {rule: nothing is said to be active on a node that is lost, file: core/report/Conditions.java, find: "s.isDown(held.get().node())", replace: "s.stillDown(held.get().node())"}
 - {rule: a group that is being deleted is not said to be suspended, file: core/report/Conditions.java, find: "return Suspended.no(Reason.Deleting, DELETING);", replace: ""}
-- {rule: who waits for a person is not ready to fail over, file: core/report/ReadyToFailOver.java, find: "node.fencer() == ObservedNode.Fencer.METHOD", replace: "node.fenceable()"}
 - {rule: ready to fail over means a vote to spare, file: core/report/ReadyToFailOver.java, find: "!Quorum.without(s.state(), s.list(), n).yes()", replace: "false"}
 - {rule: ready to fail over means that somebody can follow, file: core/report/ReadyToFailOver.java, find: "StartBlockers.afterwards(then)", replace: "Optional.<Refusal>empty()"}
-- {rule: ready to fail over means that the stop can be proven, file: core/report/ReadyToFailOver.java, find: "return proof(s, node).map(", replace: "return Optional.of(\"\").map("}
+- {rule: ready to fail over means that the stop can be proven, file: core/report/ReadyToFailOver.java, find: "return proof(node.name(), StopOutlook.ifLost(s, node).routes()).map(", replace: "return Optional.of(\"\").map("}
 - {rule: a node that was down is not reported healthy after a restart, file: core/report/Report.java, find: "|| s.stillDown(instance.node())", replace: ""}
 - {rule: a group waits for the fence of the boot that is there, file: core/report/Report.java, find: ".filter(n -> n.machine().bootId().equals(f.machine().bootId()))", replace: ""}
 - {rule: who is to leave in time looks for a place, file: core/report/RequeueAfter.java, find: "|| ClaimReview.urgent(s)", replace: ""}
@@ -27,7 +26,7 @@
 - {rule: what is refused for a time is asked again after it, file: core/report/RequeueAfter.java, find: "refusals.forEach(r -> r.until().ifPresent(again::at));", replace: ""}
 - {rule: who waits for a start looks again at its deadline, file: core/report/RequeueAfter.java, find: "StartTimeout.deadline(s, instance).ifPresent(this::at);", replace: ""}
 - {rule: room for a move that is due is looked for, file: core/report/RequeueAfter.java, find: "again.wantsRoom(report, refusals)", replace: "Failback.wantsRoom(s)"}
-- {rule: who waits for a stop looks again at its deadline, file: core/report/RequeueAfter.java, find: "Fencing.deadline(s, instance).ifPresent(this::at);", replace: ""}
+- {rule: who waits for a stop looks again at its deadline, file: core/report/RequeueAfter.java, find: "StopOutlook.deadline(s, instance).ifPresent(this::at);", replace: ""}
 - {rule: who stays for a relocation looks again at its end, file: core/report/RequeueAfter.java, find: "Relocations.ruling(s.state()).ifPresent(r -> again.at(r.until()));", replace: ""}
 - {rule: a fence is not given up while a group says that it waits, file: core/report/RequeueAfter.java, find: "return !report.fences().isEmpty() ||", replace: "return"}
 - {rule: who waits looks though nothing wakes it, file: core/report/RequeueAfter.java, find: "&& (report.condition(ConditionType.Ready).answer() != Report.Answer.TRUE || report.condition(ConditionType.Active).answer() != Report.Answer.TRUE)", replace: "&& false"}
@@ -38,9 +37,6 @@
 - {rule: nobody is asked for room that is missing, file: core/report/StalledCondition.java, find: "|| tried && t.stays(s).isPresent()", replace: "|| true"}
 - {rule: a list that is not taken over is put right before the group can move, file: core/report/StalledCondition.java, find: "Failover.due(s, n).isEmpty()", replace: "!s.lost(n.name())"}
 - {rule: of what is deleted already nothing is left to choose, file: core/report/StalledCondition.java, find: "if (s.contradictory() && several(s)) {", replace: "if (s.contradictory()) {"}
-- {rule: nobody is said to be helped by a fence that is not asked for, file: core/report/StalledCondition.java, find: "&& !asked && Fencing.needed(s, instance);", replace: "&& !failed;"}
-- {rule: a group for which a person is asked says so, file: core/report/StalledCondition.java, find: "&& s.provable(node) && !failed && !asked", replace: "&& s.provable(node) && !failed"}
-- {rule: where no machine is known a person is asked, file: core/report/StalledCondition.java, find: "s.replaced(i) || unknown(s, i) ||", replace: "s.replaced(i) ||"}
 - {rule: who waits for a lost node and could start nowhere asks for a person, file: core/report/StalledCondition.java, find: ".or(() -> lost(s))", replace: ""}
 - {rule: nobody is asked for a place that others will make, file: core/report/StalledCondition.java, find: "|| !endsByItself(s)", replace: ""}
 - {rule: who may run nowhere until somebody changes something asks for a person, file: core/report/StalledCondition.java, find: ".or(() -> unplaced(s))", replace: ""}

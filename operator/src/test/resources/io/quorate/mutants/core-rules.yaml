@@ -27,7 +27,7 @@
 - {rule: failback waits for the window, file: core/rules/Failback.java, find: "return window.get().open() ?", replace: "return true ?"}
 - {rule: a home that failed is tried ever more rarely, file: core/rules/Failback.java, find: "if (failed.isPresent()) {", replace: "if (false) {"}
 - {rule: nobody leaves for another place than it would be given, file: core/rules/Failback.java, find: ".filter(t::equals)", replace: ""}
-- {rule: a node that is lost is left only where proof can come, file: core/rules/Failover.java, find: "if (isProvable(s, node))", replace: "if (true)"}
+- {rule: a node that is lost is left only where proof can come, file: core/rules/Failover.java, find: "!outlook.justifiesRelease()", replace: "false"}
 - {rule: a removed owner is left, file: core/rules/Failover.java, find: "if (!s.mayRun(node.name())) {", replace: "if (false) {"}
 - {rule: a node that answers is kept while nothing could start elsewhere, file: core/rules/Failover.java, find: ": ClaimReview.inTheWay(s);", replace: ": Optional.<Refusal>empty();"}
 - {rule: a lost node is given up only where the group could start afterwards, file: core/rules/Failover.java, find: "StartBlockers.after(s, node.name()).filter(Refusal::lasting)", replace: "Optional.<Refusal>empty()"}
@@ -54,6 +54,18 @@
 - {rule: room on a node that leaves the list is given up, file: core/rules/OwnerChange.java, find: "NodeUpkeep.givenUp(s, leaving)", replace: "List.<Step>of()"}
 - {rule: undecided votes take no change of owners over, file: core/rules/OwnerChange.java, find: "|| s.record().held().isEmpty()", replace: "|| !s.quorum().yes() || s.record().held().isEmpty()"}
 - {rule: a slip in the owner list stops nothing of a contradiction, file: core/rules/OwnerChange.java, find: " && !s.contradictory()", replace: ""}
+- {rule: a confirmation opens a route only for its boot, file: core/rules/ProofRoute.java, find: "(!node.exists() || f.machine().bootId().equals(node.machine().bootId()))", replace: "true"}
+- {rule: a confirmation opens a route only for the pods that it covers, file: core/rules/ProofRoute.java, find: "&& f.covers().contains(instance.podUid()));", replace: ");"}
+- {rule: a kubelet that fell silent with the votes is no route, file: core/rules/ProofRoute.java, find: "state.downAfter().plus(AGENT_DELAY)", replace: "Duration.ZERO"}
+- {rule: the kubelet of a returning node is no route before its agent had time, file: core/rules/ProofRoute.java, find: "r.since().plus(AGENT_DELAY)", replace: "r.since()"}
+- {rule: a manual fencing method is no automatic route, file: core/rules/ProofRoute.java, find: "node.fencer() == Fencer.METHOD", replace: "node.fenceable()"}
+- {rule: a failed fence is no automatic route, file: core/rules/ProofRoute.java, find: "&& !hasFailedFence(instance, node)", replace: ""}
+- {rule: a fence that is never requested is no route, file: core/rules/ProofRoute.java, find: "|| Fencing.needed(s, instance)", replace: "|| true"}
+- {rule: a fence of an unknown machine is no route, file: core/rules/ProofRoute.java, find: "!instance.machine().bootId().isEmpty()", replace: "true"}
+- {rule: a fence of another machine is no route, file: core/rules/ProofRoute.java, find: "? !s.replaced(instance)", replace: "? true"}
+- {rule: a kubelet is no route without the Pod object, file: core/rules/ProofRoute.java, find: "s.pod(instance).isPresent() &&", replace: ""}
+- {rule: a seal is a route only with enough voters, file: core/rules/ProofRoute.java, find: "&& s.canVote(voter)", replace: ""}
+- {rule: a seal is no route while the lease is held, file: core/rules/ProofRoute.java, find: "? s.sealable(instance)", replace: "? s.guarded(instance)"}
 - {rule: a reboot replaces no pod that the agent has admitted, file: core/rules/Reboot.java, find: "&& agents.pods().unrequested().contains(pod.uid())", replace: ""}
 - {rule: a reboot replaces no running pod, file: core/rules/Reboot.java, find: "c.state() == ObservedContainer.State.RUNNING", replace: "false"}
 - {rule: after a stop by hand a record made anew knows of it, file: core/rules/Rebuild.java, find: "s.halt().orElse(ReleaseReason.Rebuilt)", replace: "ReleaseReason.Rebuilt"}
@@ -84,7 +96,7 @@
 - {rule: a workload of the wrong shape is not started, file: core/rules/StartBlockers.java, find: "return problems.isEmpty() ?", replace: "return true ?"}
 - {rule: a group whose parts all wait for objects could not start elsewhere, file: core/rules/StartBlockers.java, find: "if (first.isEmpty()) {", replace: "if (false) {"}
 - {rule: a pod without a controller is not ready to fail over, file: core/rules/StartBlockers.java, find: "s.bare() ? refuse(Reason.NoController", replace: "false ? refuse(Reason.NoController"}
-- {rule: what passes does not hide what lasts, file: core/rules/StartBlockers.java, find: "return Lists.find(all, Refusal::lasting).or(() -> all.stream().findFirst());", replace: "return all.stream().findFirst();"}
+- {rule: what passes does not hide what lasts, file: core/rules/StartBlockers.java, find: "r -> r.filter(Refusal::lasting).isPresent()", replace: "Optional::isPresent"}
 - {rule: a part that has nothing to run keeps none of the others, file: core/rules/StartBlockers.java, find: "return blocked.size() < first.size()", replace: "return blocked.isEmpty()"}
 - {rule: a loop of failed starts backs off, file: core/rules/StartLoop.java, find: "if (weight < DELAY_FROM) {", replace: "if (true) {"}
 - {rule: a pod that cannot begin leaves its node, file: core/rules/StartTimeout.java, find: "Optional.of(NOT_BEGUN)", replace: "Optional.empty()"}
@@ -108,6 +120,9 @@
 - {rule: room that is not needed any more is given back, file: core/rules/Starting.java, find: "there.filter(a -> replaced(s))", replace: "there"}
 - {rule: the room of a pod that is made anew is kept, file: core/rules/Starting.java, find: "there.filter(a -> replaced(s))", replace: "there.filter(a -> false)"}
 - {rule: early voting record before the gate opens, file: core/rules/Starting.java, find: "VotingRecordUpdates.awaitedConfirmation(s, instance).isPresent()", replace: "false"}
+- {rule: no route is open for a pod that nobody deletes, file: core/rules/StopOutlook.java, find: "!awaitsDeletion &&", replace: ""}
+- {rule: a manual route needs a person, file: core/rules/StopOutlook.java, find: "route != ProofRoute.MANUAL_FENCE", replace: "true"}
+- {rule: an uncertain route releases no claim, file: core/rules/StopOutlook.java, find: "CONNECTING_VOTERS -> false", replace: "CONNECTING_VOTERS -> true"}
 - {rule: what has no right to run is deleted, file: core/rules/Stopping.java, find: "if (inTurn(s, instance, pod)) {", replace: "if (false) {"}
 - {rule: what was found is not ours to stop, file: core/rules/Stopping.java, find: "!pod.deleted() && !instance.ungated() &&", replace: "!pod.deleted() &&"}
 - {rule: a finalizer goes only when the record knows the end, file: core/rules/Stopping.java, find: "if (instance.settled()) {", replace: "if (instance.settled() || pod.terminal()) {"}

@@ -6,15 +6,15 @@ import io.quorate.core.owners.Constraints;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.record.Allocation;
 import io.quorate.core.record.Claim;
-import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.ReleaseReason;
+import io.quorate.core.rules.ProofRoute;
+import io.quorate.core.rules.StopOutlook;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.spec.FailoverPolicy;
 import io.quorate.core.state.GroupState;
 import io.quorate.core.state.NextPods;
 import io.quorate.core.state.ObservedNode;
-import io.quorate.core.voting.Member;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -97,12 +97,7 @@ final class Impact {
 
     private boolean losesVotes() {
         return hit.guarded(hit.state().node(from)) && hit.record().currentConfig()
-                .filter(config -> !config.isMajority(Lists.filter(config.voters(), this::votes))).isPresent();
-    }
-
-    private boolean votes(Member voter) {
-        return hit.online(voter.node())
-                && !hit.state().agents().availability().unavailable().containsKey(voter.node());
+                .filter(config -> !config.isMajority(Lists.filter(config.voters(), hit::canVote))).isPresent();
     }
 
     /** Returns the capacity that the group frees on a healthy node because it is suspended. */
@@ -129,27 +124,26 @@ final class Impact {
 
     /** Returns what proves the stop without a person, as a sentence. */
     Optional<String> proof() {
-        if (!isLost()) {
-            return Optional.of("Its kubelet confirms the stop.");
-        }
-        if (isProvenByVotes()) {
-            return Optional.of("The agents' votes prove the stop.");
-        }
-        if (hit.state().node(from).fencer() == ObservedNode.Fencer.METHOD
-                && declared().accepts(Evidence.Kind.NodeFenced)) {
-            return Optional.of("A fence of " + from + " proves the stop.");
-        }
-        return Optional.of("It accepts the evidence Unfenced.").filter(_ -> declared().accepts(Evidence.Kind.Unfenced));
+        return outlook().routes().stream().findFirst().flatMap(route -> switch (route) {
+            case KUBELET -> Optional.of("Its kubelet confirms the stop.");
+            case REVOCATION, SEAL -> Optional.of("The agents' votes prove the stop.");
+            case FENCE -> Optional.of("A fence of " + from + " proves the stop.");
+            case UNFENCED -> Optional.of("It accepts the evidence Unfenced.");
+            case NODE_DELETION, NEVER_BOUND, REPLACEMENT, DECLARATION, IMPAIRED_KUBELET, CONNECTING_VOTERS,
+                    MANUAL_FENCE ->
+                Optional.empty();
+        });
     }
 
-    private boolean isProvenByVotes() {
-        return hit.guarded(hit.state().node(from))
-                && hit.record().mandate().filter(m -> m.isSealQuorum(this::votes)).isPresent();
+    private StopOutlook outlook() {
+        return isLost()
+                ? StopOutlook.ifLost(hit, hit.state().node(from))
+                : new StopOutlook(List.of(ProofRoute.KUBELET));
     }
 
-    boolean needsPerson() {
-        return !isInDoubt() && proof().isEmpty() && !declared().accepts(Evidence.Kind.NodeDeleted);
-    }
+    private boolean isProvenByVotes() { return StopOutlook.ifLost(hit, hit.state().node(from)).has(ProofRoute.SEAL); }
+
+    boolean needsPerson() { return !isInDoubt() && outlook().needsPerson(); }
 
     /** Returns why the group might not start on a node that is eligible. */
     Optional<String> risk() {

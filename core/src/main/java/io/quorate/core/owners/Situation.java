@@ -12,12 +12,12 @@ import io.quorate.core.spec.Declaration;
 import io.quorate.core.spec.QuorumPolicy;
 import io.quorate.core.state.GroupState;
 import io.quorate.core.state.NodeHealth;
-import io.quorate.core.state.ObservedFence;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.ObservedPod;
 import io.quorate.core.state.OutOfService;
 import io.quorate.core.state.Recorded;
 import io.quorate.core.state.StopProof;
+import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * A group's state together with what follows from it at once; what the rules look at.
@@ -44,8 +43,6 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
         List<ObservedPod> candidates) {
 
     private static final Duration SLACK = Duration.ofSeconds(2);
-    /** So long after its kubelet an agent that is well has been heard, too. */
-    private static final Duration AGENT_FOLLOWS = Duration.ofSeconds(30);
 
     public static Situation of(GroupState given) {
         var state = OwnerCandidates.withOwners(given.sensible());
@@ -282,20 +279,25 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
                 .isPresent();
     }
 
+    /** Returns whether the node is lost, or was lost before this operator connected. */
+    public boolean isDown(String node) {
+        return lost(node) || stillDown(node);
+    }
+
+    /** Returns whether the voter is online and has a working agent. */
+    public boolean canVote(Member voter) {
+        return online(voter.node()) && !state.agents().availability().unavailable().containsKey(voter.node());
+    }
+
+    /** Returns whether the operator may start and move the group. */
+    public boolean isManaged() {
+        return declared().run() == Declaration.Run.ALWAYS && !declared().deleting() && quorum.yes();
+    }
+
     /** Whether a fence of this node's present boot may be believed: silent, and declared off while it was. */
     public boolean declaredOff(ObservedNode node) {
         return declared().accepts(Evidence.Kind.OutOfService) && node.exists() && node.silent(state.grace())
                 && node.outOfService() == OutOfService.UNCONTRADICTED;
-    }
-
-    /** Whether a person says that this boot of the node has ended, for all that the group may have there. */
-    private boolean attested(ObservedNode node) {
-        var words = Lists.filter(node.fences(), f -> f.kind() == Evidence.Kind.Attested
-                && f.state() == ObservedFence.State.SUCCEEDED
-                && (!node.exists() || f.machine().bootId().equals(node.machine().bootId())));
-        var there = record.unsettled(i -> i.node().equals(node.name()) && !revocable(i));
-        return !words.isEmpty() && declared().accepts(Evidence.Kind.Attested)
-                && there.stream().allMatch(i -> Lists.any(words, f -> f.covers().contains(i.podUid())));
     }
 
     /**
@@ -339,46 +341,10 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
 
     /** Whether all that the group may have there is halted once that has lost its votes. */
     public boolean guarded(ObservedNode node) {
-        return all(node, this::guarded);
-    }
-
-    private boolean all(ObservedNode node, Predicate<Instance> which) {
         if (record.mandate().isEmpty()) {
             return false;
         }
         var there = record.unsettled(i -> i.node().equals(node.name()) && !revocable(i));
-        return !there.isEmpty() && there.stream().allMatch(which);
-    }
-
-    /**
-     * What runs there is halted, and its kubelet has been there for a good while since: that one can stop it, and say so. Of a node that
-     * comes back the kubelet may be heard first. Its record tells of that only if it was away for long enough.
-     */
-    public boolean agentAloneIsLost(ObservedNode node) {
-        return state.standing(node.name()) == NodeHealth.APART && node.heartbeat().renewedWithin(state.downAfter())
-                && state.surroundings().votesFreeFor().compareTo(state.downAfter().plus(AGENT_FOLLOWS)) >= 0
-                && node.record().filter(r -> r.recovery() == NodeRecord.Recovery.UP)
-                        .filter(r -> !r.since().plus(AGENT_FOLLOWS).isAfter(state.now())).isPresent();
-    }
-
-    /** Returns whether the stop of an instance on a node that is down can be proven without a fence. */
-    public boolean provableWithoutFence(Instance instance, ObservedNode node) {
-        var confirmed = declared().accepts(Evidence.Kind.Attested) && Lists.any(node.fences(),
-                fence -> fence.kind() == Evidence.Kind.Attested && fence.state() == ObservedFence.State.SUCCEEDED
-                        && fence.covers().contains(instance.podUid())
-                        && (!node.exists() || fence.machine().bootId().equals(node.machine().bootId())));
-        return (lost(node.name()) || stillDown(node.name()))
-                && ((lost(node.name()) ? sealable(instance) : guarded(instance))
-                        || (confirmed || declaredOff(node)) && !replaced(instance)
-                        || declared().accepts(Evidence.Kind.Unfenced)
-                        || !node.exists() && declared().accepts(Evidence.Kind.NodeDeleted));
-    }
-
-    /** Whether there is any way, without a person, to prove what ran there stopped. */
-    public boolean provable(ObservedNode node) {
-        return declaredOff(node) || all(node, this::sealable) || attested(node)
-                || declared().accepts(Evidence.Kind.Unfenced)
-                || node.fenceable() && declared().accepts(Evidence.Kind.NodeFenced)
-                || !node.exists() && declared().accepts(Evidence.Kind.NodeDeleted);
+        return !there.isEmpty() && there.stream().allMatch(this::guarded);
     }
 }

@@ -4,6 +4,7 @@ import io.quorate.core.owners.Situation;
 import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Instance;
+import io.quorate.core.record.Lists;
 import io.quorate.core.record.Machine;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.record.Sentences;
@@ -18,7 +19,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Asks for a fence of a node: the smallest way first. What was not deleted is deleted before; what stops by itself in
@@ -76,7 +76,7 @@ public final class Fencing {
         doubtful.stream().filter(i -> node.exists() || machine.filter(i.machine()::equals).isPresent())
                 .forEach(i -> uids.add(i.podUid()));
         // One that was asked for a silence came to nothing when the node was back, and a stop may hang there since.
-        believed(s, node).filter(f -> machine.filter(f.machine()::equals).isPresent())
+        believed(s, node).stream().filter(f -> machine.filter(f.machine()::equals).isPresent())
                 .filter(f -> f.urgent() || s.silent(node.name())).forEach(f -> uids.removeAll(f.covers()));
         return uids;
     }
@@ -120,24 +120,26 @@ public final class Fencing {
     /** What keeps a fence from being evidence yet, in words. */
     static String progress(Situation s, ObservedNode node, Instance instance) {
         return Sentences
-                .join(covering(s, node, instance).map(f -> Sentences.join("The state of NodeFence " + f.name() + " is "
-                        + f.state().name().toLowerCase(Locale.ROOT) + ".", f.message())).toList());
+                .join(covering(s, node, instance).stream()
+                        .map(f -> Sentences.join("The state of NodeFence " + f.name() + " is "
+                                + f.state().name().toLowerCase(Locale.ROOT) + ".", f.message()))
+                        .toList());
     }
 
     /** Whether one may yet become evidence, or is about to. */
     public static boolean underWay(Situation s, ObservedNode node, Instance instance) {
-        return covering(s, node, instance).anyMatch(f -> f.state() == ObservedFence.State.RUNNING
+        return Lists.any(covering(s, node, instance), f -> f.state() == ObservedFence.State.RUNNING
                 || f.state() == ObservedFence.State.SUCCEEDED);
     }
 
-    private static Stream<ObservedFence> covering(Situation s, ObservedNode node, Instance instance) {
+    private static List<ObservedFence> covering(Situation s, ObservedNode node, Instance instance) {
         var boot = instance.bootAtDelete().orElse(node.machine().bootId());
-        return believed(s, node).filter(f -> f.covers().contains(instance.podUid()))
-                .filter(f -> f.machine().bootId().equals(boot) && f.machine().sameMachine(instance.machine()));
+        return Lists.filter(believed(s, node), f -> f.covers().contains(instance.podUid())
+                && f.machine().bootId().equals(boot) && f.machine().sameMachine(instance.machine()));
     }
 
     /** Those of a kind that would be evidence for the group. */
-    private static Stream<ObservedFence> believed(Situation s, ObservedNode node) {
-        return node.fences().stream().filter(f -> s.declared().accepts(f.kind()));
+    private static List<ObservedFence> believed(Situation s, ObservedNode node) {
+        return Lists.filter(node.fences(), f -> s.declared().accepts(f.kind()));
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.core.proof;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
-import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.ObservedPod;
 import io.quorate.core.step.Step;
 import java.util.List;
@@ -23,12 +22,6 @@ public final class Sealing {
                 ? List.of()
                 : List.of(new Step.AskSeal(s.state().agents().lease().sealableConfig().orElseThrow(),
                         Remedies.names(unproven) + " no longer had enough votes"));
-    }
-
-    /** Returns whether a new leader does not know yet if the voters can prove the stop on this lost node. */
-    public static boolean awaitsVoters(Situation s, ObservedNode node) {
-        return s.lost(node.name()) && s.guarded(node)
-                && s.state().agents().seal().votersConnecting();
     }
 
     /**

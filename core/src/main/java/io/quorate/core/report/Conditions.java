@@ -9,8 +9,9 @@ import static io.quorate.core.report.ConditionType.Suspended;
 
 import io.quorate.core.fence.FenceTaint;
 import io.quorate.core.owners.DeletedOwners;
+import io.quorate.core.owners.OwnerSelection;
+import io.quorate.core.owners.SelectionStatus;
 import io.quorate.core.owners.Situation;
-import io.quorate.core.proof.Fencing;
 import io.quorate.core.proof.Remedies;
 import io.quorate.core.proof.Sequence;
 import io.quorate.core.reason.Reason;
@@ -26,9 +27,10 @@ import io.quorate.core.rules.ClaimReview;
 import io.quorate.core.rules.Failback;
 import io.quorate.core.rules.Failover;
 import io.quorate.core.rules.OwnerChange;
-import io.quorate.core.rules.Revocation;
+import io.quorate.core.rules.ProofRoute;
 import io.quorate.core.rules.ScheduledRuns;
 import io.quorate.core.rules.StartBlockers;
+import io.quorate.core.rules.StopOutlook;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.spec.QuorumPolicy;
 import io.quorate.core.spec.Resource;
@@ -68,10 +70,19 @@ final class Conditions {
     }
 
     private List<Condition> all(Condition readyToFailOver) {
-        var rest = new ArrayList<>(List.of(quorate(), aside(active()), exclusive(), suspended(), stalled()));
-        rest.addFirst(ready(rest));
-        rest.add(readyToFailOver);
-        return List.copyOf(rest);
+        var selection = Optional.of(s).filter(OwnerSelection::applies).map(SelectionStatus::of);
+        // A group that has never had owners has not lost its quorum.
+        var ownerless = selection.filter(_ -> s.list().isEmpty());
+        var quorate = ownerless.map(why -> Quorate.no(why.reason(), why.message())).orElseGet(this::quorate);
+        var active = ownerless.map(why -> Active.no(why.reason(), why.message())).orElseGet(() -> aside(active()));
+        var suspended = ownerless.map(why -> Suspended.no(why.reason(), why.message())).orElseGet(this::suspended);
+        var exclusive = exclusive();
+        var stalled = stalled();
+        var all = new ArrayList<>(List.of(ready(stalled, quorate, active, exclusive), quorate, active, exclusive,
+                suspended, stalled, readyToFailOver));
+        selection.ifPresent(owners -> all.add(new Condition(ConditionType.OwnersSelected,
+                owners.complete() ? Answer.TRUE : Answer.FALSE, owners.reason(), owners.message())));
+        return all;
     }
 
     private Condition quorate() {
@@ -114,7 +125,7 @@ final class Conditions {
         if (held.isEmpty()) {
             return inactive();
         }
-        if (s.lost(held.get().node()) || s.stillDown(held.get().node())) {
+        if (s.isDown(held.get().node())) {
             var answer = s.record().unsettled().isEmpty() ? Answer.FALSE : Answer.UNKNOWN;
             return new Condition(Active, answer, Reason.NodeSilent,
                     Sentences.join(s.state().standing(held.get().node()).describe(held.get().node()),
@@ -221,8 +232,8 @@ final class Conditions {
     /** All that is in doubt is being stopped, in time, by kubelets that answer. */
     private Optional<Condition> stopping() {
         var orderly = !s.contradictory()
-                && doubts.stream().map(Doubt::instance).allMatch(i -> s.pod(i).isPresent() && s.online(i.node())
-                        && !s.replaced(i) && !i.ungated() && !Fencing.overdue(s, i));
+                && doubts.stream().map(Doubt::instance).allMatch(i -> s.online(i.node()) && !i.ungated()
+                        && StopOutlook.of(s, i).has(ProofRoute.KUBELET));
         return orderly && s.declared().run() != Declaration.Run.PAUSED
                 ? Optional.of(Active.no(Reason.Stopping, Remedies.names(doubts.stream().map(Doubt::instance).toList())
                         + (doubts.size() > 1 ? " are" : " is") + " being stopped."))
@@ -281,10 +292,10 @@ final class Conditions {
         return started
                 ? Active.no(Reason.InstanceNotReady,
                         Sentences.join(resource.pod() + " on " + node + " is not ready" + why,
-                                unmoved, stays(resource, node), lame(node)))
+                                unmoved, stays(resource, node), unreadyNode(node)))
                 : Active.no(Reason.Starting,
                         Sentences.join(FailoverProgress.origin(s), resource.pod() + " is starting on " + node + why,
-                                unmoved, lame(node)));
+                                unmoved, unreadyNode(node)));
     }
 
     /** What would move it, where the group does not say how long it may take. */
@@ -298,15 +309,13 @@ final class Conditions {
     }
 
     /** A node that is not Ready but sends heartbeats is left only if a fence or a revocation can prove the stop. */
-    private String lame(String node) {
-        var sight = s.state().node(node);
+    private String unreadyNode(String node) {
         if (s.state().standing(node) != NodeHealth.NOT_READY) {
             return "";
         }
-        return "Node " + node + " is not Ready"
-                + (Failover.isProvable(s, sight) || Revocation.applies(s, sight)
-                        ? Failover.refusal(s).map(r -> ", but the group cannot leave it. " + r.message()).orElse(".")
-                        : Failover.unfenced(sight));
+        return Failover.missingProof(s, s.state().node(node)).filter(r -> r.reason() == Reason.EvidenceMissing)
+                .map(Refusal::message).orElseGet(() -> "Node " + node + " is not Ready"
+                        + Failover.refusal(s).map(r -> ", but the group cannot leave it. " + r.message()).orElse("."));
     }
 
     private boolean notOpened(Shown resource) {
@@ -421,11 +430,7 @@ final class Conditions {
      * The summary: the first thing that keeps the group from doing what it is told, the gravest first. Tools that install
      * it wait for this, and undo what does not come.
      */
-    private Condition ready(List<Condition> rest) {
-        var stalled = rest.getLast();
-        var quorate = rest.getFirst();
-        var active = rest.get(1);
-        var exclusive = rest.get(2);
+    private Condition ready(Condition stalled, Condition quorate, Condition active, Condition exclusive) {
         if (stalled.answer() == Answer.TRUE) {
             return Ready.no(stalled.reason(), stalled.message());
         }

@@ -2,16 +2,16 @@ package io.quorate.core.report;
 
 import io.quorate.core.owners.Situation;
 import io.quorate.core.proof.Fencing;
+import io.quorate.core.record.ClaimMessages;
+import io.quorate.core.record.Lists;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.record.Sentences;
 import io.quorate.core.report.Report.Doubt;
-import io.quorate.core.record.ClaimMessages;
-import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.ObservedNode;
 import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Describes a failover while it waits for proof: what has happened, what is being done, and where the group goes next. */
 final class FailoverProgress {
@@ -28,9 +28,9 @@ final class FailoverProgress {
 
     /** Says which pods may still be running, and since when their nodes are down. */
     static String doubts(Situation s, List<Doubt> doubts) {
-        var nodes = doubts.stream().map(d -> d.instance().node()).distinct().flatMap(n -> s.node(n).stream());
-        return Sentences.join(
-                Stream.concat(Stream.of(Conditions.doubted(s, doubts)), nodes.map(n -> downSince(s, n))).toList());
+        var sentences = new LinkedHashSet<>(List.of(Conditions.doubted(s, doubts)));
+        doubts.forEach(d -> s.node(d.instance().node()).ifPresent(n -> sentences.add(downSince(s, n))));
+        return Sentences.join(List.copyOf(sentences));
     }
 
     static String downSince(Situation s, ObservedNode node) {
@@ -52,26 +52,24 @@ final class FailoverProgress {
     /** Returns the owner that takes over from a node that the group has left, or is about to leave. */
     static Optional<String> nextNode(Situation s) {
         var held = s.record().held();
-        var stays = held.isPresent() && !s.lost(held.get().node()) && !s.stillDown(held.get().node());
-        return !stays && isManaged(s) ? s.successor() : Optional.empty();
-    }
-
-    private static boolean isManaged(Situation s) {
-        return s.declared().run() == Declaration.Run.ALWAYS && !s.declared().deleting() && s.quorum().yes();
+        var stays = held.isPresent() && !s.isDown(held.get().node());
+        return !stays && s.isManaged() ? s.successor() : Optional.empty();
     }
 
     /** Names the fences in progress. One attempt serves all groups of a node, so it may belong to another group's NodeFence. */
     private static String fencing(Situation s, List<Doubt> doubts) {
-        return Sentences.join(doubts.stream().filter(_ -> isManaged(s)).flatMap(d -> s.node(d.instance().node())
-                .filter(n -> Fencing.underWay(s, n, d.instance()))
-                .flatMap(n -> d.fence().map(
-                        f -> "Fencing of " + n.name() + " is in progress (" + attempt(n) + "see NodeFence " + f + ")."))
-                .stream())
-                .distinct().toList());
+        var sentences = new LinkedHashSet<String>();
+        for (var doubt : doubts) {
+            s.node(doubt.instance().node()).filter(n -> s.isManaged() && Fencing.underWay(s, n, doubt.instance()))
+                    .ifPresent(n -> doubt.fence().ifPresent(fence -> sentences.add(
+                            "Fencing of " + n.name() + " is in progress (" + attempt(n) + "see NodeFence " + fence
+                                    + ").")));
+        }
+        return Sentences.join(List.copyOf(sentences));
     }
 
     private static String attempt(ObservedNode node) {
-        return node.fences().stream().flatMap(f -> f.attempt().stream()).findFirst().map(a -> a + "; ").orElse("");
+        return Lists.find(node.fences(), f -> f.attempt().isPresent()).map(f -> f.attempt().get() + "; ").orElse("");
     }
 
     /** Says where the group comes from, until it is ready on its new node. */

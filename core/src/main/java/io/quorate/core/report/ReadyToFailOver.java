@@ -5,13 +5,13 @@ import io.quorate.core.owners.Quorum;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
-import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.Sentences;
 import io.quorate.core.report.Report.Condition;
 import io.quorate.core.rules.OwnerChange;
-import io.quorate.core.rules.Revocation;
+import io.quorate.core.rules.ProofRoute;
 import io.quorate.core.rules.StartBlockers;
+import io.quorate.core.rules.StopOutlook;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.spec.QuorumPolicy;
 import io.quorate.core.state.NextPods;
@@ -86,7 +86,7 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
                     "If " + node.name() + " failed, the API server would reject the replacement pod: "
                             + refusing.get());
         }
-        return proof(s, node).map(p -> promise(s, then, node, p))
+        return proof(node.name(), StopOutlook.ifLost(s, node).routes()).map(p -> promise(s, then, node, p))
                 .or(() -> awaitsAgent(s)
                         ? Optional.of(TYPE.unknown(Reason.Starting,
                                 "The agent on " + node.name()
@@ -189,32 +189,19 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
                         + " cannot self-fence it; its replacement gets one.";
     }
 
-    /** What would prove by itself that all has stopped there, if nothing were heard of the node any more. */
-    private static Optional<String> proof(Situation s, ObservedNode node) {
-        if (Revocation.isAvailable(s, node)) {
-            return Optional
-                    .of(" has lost its votes. The other nodes also stop voting for it if only its kubelet fails");
-        }
-        var without = withoutVotes(s, node);
-        var agents = s.state().agents().availability();
-        return s.guarded(node) && (s.state().agents().seal().revocable() || s.record().mandate().orElseThrow()
-                .isSealQuorum(v -> !v.node().equals(node.name()) && !agents.unavailable().containsKey(v.node())
-                        && s.online(v.node())))
-                ? Optional.of(" has lost its votes. If the node only loses its connection"
-                        + " to the API server, the group fails over once "
-                        + without.map(w -> node.name() + w).orElse("an administrator has powered it off"))
-                : without;
-    }
-
-    private static Optional<String> withoutVotes(Situation s, ObservedNode node) {
-        if (node.fencer() == ObservedNode.Fencer.METHOD && s.declared().accepts(Evidence.Kind.NodeFenced)) {
-            return Optional.of(" is fenced");
-        }
-        if (s.declared().accepts(Evidence.Kind.Unfenced)) {
-            return Optional.of(" has stopped sending heartbeats");
-        }
-        return s.declared().accepts(Evidence.Kind.NodeDeleted)
-                ? Optional.of("'s Node object is deleted")
-                : Optional.empty();
+    /** Describes what would prove the stop if the node failed. The text continues a sentence after the node's name. */
+    private static Optional<String> proof(String node, List<ProofRoute> routes) {
+        return Lists.find(routes, _ -> true).map(route -> switch (route) {
+            case REVOCATION -> " has lost its votes. The other nodes also stop voting for it if only its kubelet fails";
+            case SEAL ->
+                " has lost its votes. If the node only loses its connection to the API server, the group fails over once "
+                        + proof(node, routes.subList(1, routes.size())).map(next -> node + next)
+                                .orElse("an administrator has powered it off");
+            case FENCE -> " is fenced";
+            case UNFENCED -> " has stopped sending heartbeats";
+            case NODE_DELETION -> "'s Node object is deleted";
+            case NEVER_BOUND, KUBELET, REPLACEMENT, DECLARATION, IMPAIRED_KUBELET, CONNECTING_VOTERS, MANUAL_FENCE ->
+                throw new IllegalArgumentException(route.name());
+        });
     }
 }

@@ -101,7 +101,7 @@ public record Report(Optional<String> activeNode, long epoch, Quorum quorum, Lis
         var shown = new ArrayList<Shown>();
         s.declared().resources().forEach(r -> shown(s, r).ifPresent(shown::add));
         var failover = ReadyToFailOver.of(s);
-        var conditions = PoolConditions.addTo(Conditions.of(s, doubts, shown, failover.condition()), s);
+        var conditions = Conditions.of(s, doubts, shown, failover.condition());
         // The status is one of the places that keep the epoch from falling: no lost or unreadable record resets it.
         var epoch = Math.max(s.record().epoch(), s.floor());
         return new Report(s.record().held().map(Claim::node), epoch, s.quorum(), s.owners(),

@@ -4,7 +4,6 @@ import io.quorate.core.owners.FlappingBackoff;
 import io.quorate.core.owners.Relocations;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.owners.Vacancy;
-import io.quorate.core.proof.Fencing;
 import io.quorate.core.proof.Sequence;
 import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Lists;
@@ -13,6 +12,7 @@ import io.quorate.core.rules.ClaimReview;
 import io.quorate.core.rules.Failback;
 import io.quorate.core.rules.Revocation;
 import io.quorate.core.rules.StartTimeout;
+import io.quorate.core.rules.StopOutlook;
 import io.quorate.core.rules.Stopping;
 import io.quorate.core.rules.Unready;
 import io.quorate.core.rules.WorkloadFailure;
@@ -141,9 +141,7 @@ public final class RequeueAfter {
         for (var instance : s.record().unsettled()) {
             StartTimeout.deadline(s, instance).ifPresent(this::at);
             Unready.deadline(s, instance).ifPresent(this::at);
-            if (s.answers(instance.node()) || s.node(instance.node()).filter(n -> !n.exists()).isPresent()) {
-                Fencing.deadline(s, instance).ifPresent(this::at);
-            }
+            StopOutlook.deadline(s, instance).ifPresent(this::at);
         }
     }
 

@@ -3,32 +3,28 @@ package io.quorate.core.report;
 import io.quorate.core.owners.DeletedOwners;
 import io.quorate.core.owners.FailureBackoff;
 import io.quorate.core.owners.Owner;
+import io.quorate.core.owners.OwnerSelection;
+import io.quorate.core.owners.SelectionStatus;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.owners.Unsatisfiable;
-import io.quorate.core.proof.Fencing;
 import io.quorate.core.proof.Remedies;
-import io.quorate.core.proof.Sealing;
 import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
-import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.record.Sentences;
 import io.quorate.core.record.Workload;
 import io.quorate.core.report.Report.Doubt;
-import io.quorate.core.rules.ClaimReview;
 import io.quorate.core.rules.Failover;
 import io.quorate.core.rules.NextPod;
 import io.quorate.core.rules.OwnerChange;
-import io.quorate.core.rules.Revocation;
 import io.quorate.core.rules.StartBlockers;
 import io.quorate.core.rules.StartLoop;
+import io.quorate.core.rules.StopOutlook;
 import io.quorate.core.rules.Stopping;
 import io.quorate.core.rules.WorkloadFailure;
 import io.quorate.core.spec.Declaration;
-import io.quorate.core.state.ObservedFence;
-import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.ObservedPod;
 import io.quorate.core.state.OutOfService;
 import io.quorate.core.state.Recorded;
@@ -84,7 +80,16 @@ final class StalledCondition {
                 .or(() -> refused(s)).or(() -> unplaced(s)).or(() -> cordoned(s))
                 .or(() -> avoided(s)).or(() -> StartLoop.stuck(s))
                 .or(() -> window(s))
-                .or(() -> constraints(s));
+                .or(() -> constraints(s)).or(() -> withoutOwners(s));
+    }
+
+    /** A selector that matches too few nodes stalls the group only once an autoscaler has had time to add some. */
+    private static Optional<Refusal> withoutOwners(Situation s) {
+        return s.declared().pool()
+                .filter(_ -> OwnerSelection.applies(s) && s.list().isEmpty()
+                        && s.declared().run() == Declaration.Run.ALWAYS)
+                .filter(pool -> !pool.created().plus(pool.replaceAfter()).isAfter(s.state().now()))
+                .map(_ -> SelectionStatus.of(s)).flatMap(status -> refuse(status.reason(), status.message()));
     }
 
     /** Whether a person has to stop more than one; if not, what is missing is proof. */
@@ -103,8 +108,7 @@ final class StalledCondition {
     private static Optional<Refusal> unnamed(Situation s) {
         return s.declared().deleting() || s.candidates().isEmpty() && s.record().unsettled(Instance::ungated).isEmpty()
                 ? Optional.empty()
-                : StartBlockers.undeclared(s).filter(r -> r.reason() == Reason.UnknownResource)
-                        .flatMap(r -> refuse(r.reason(), r.message()));
+                : StartBlockers.undeclared(s).filter(r -> r.reason() == Reason.UnknownResource);
     }
 
     /** The group does not run, and could not be started before its list of owners is put right. */
@@ -132,36 +136,12 @@ final class StalledCondition {
     }
 
     private static Optional<Refusal> fence(Situation s, List<Doubt> doubts) {
-        if (doubts.isEmpty()) {
-            return Optional.empty();
-        }
-        var lost = doubts.stream().map(Doubt::instance)
-                // What no node has taken yet needs no proof but its deletion.
-                .filter(i -> !s.revocable(i) && !awaitsReplacementEvidence(s, i) && !needsNoFence(s, i))
-                .filter(i -> s.pod(i).isEmpty() || s.lost(i.node()) || s.stillDown(i.node()) || s.replaced(i)
-                        || Fencing.overdue(s, i))
-                .filter(i -> s.node(i.node()).filter(n -> n.fencer() != ObservedNode.Fencer.PERSON
-                        && s.pod(i).map(ObservedPod::deleted).orElse(true) && Fencing.underWay(s, n, i)).isEmpty())
-                .filter(i -> s.replaced(i) || unknown(s, i) || s.node(i.node()).filter(n -> helped(s, i, n)).isEmpty())
-                .toList();
+        var lost = Lists.filter(doubts, doubt -> StopOutlook.of(s, doubt.instance()).needsPerson());
         var waits = s.declared().run() == Declaration.Run.PAUSED || !s.quorum().yes();
         return lost.isEmpty() || waits && !s.declared().deleting()
                 ? Optional.empty()
                 : refuse(Reason.FenceNeeded, Sentences.join(FailoverProgress.doubts(s, doubts), remedies(s, lost),
                         FailoverProgress.destination(s)));
-    }
-
-    private static boolean needsNoFence(Situation s, Instance instance) {
-        return !Remedies.undeleted(s, instance) && s.node(instance.node())
-                .filter(n -> s.provableWithoutFence(instance, n) || Sealing.awaitsVoters(s, n)
-                        || Revocation.applies(s, n) && !fenceIsOnlyRemedy(s, n))
-                .isPresent();
-    }
-
-    private static boolean awaitsReplacementEvidence(Situation s, Instance instance) {
-        return s.replacementIsEvidence(instance) && !Remedies.undeleted(s, instance)
-                && s.pod(instance).filter(p -> p.deleted() || ClaimReview.canRestart(s)).isPresent()
-                && !Fencing.overdue(s, instance);
     }
 
     /** The group's node is lost, and nothing could follow before somebody changes something. */
@@ -180,42 +160,10 @@ final class StalledCondition {
     }
 
     /** One for each node: what helps one instance there helps the others. */
-    private static String remedies(Situation s, List<Instance> lost) {
+    private static String remedies(Situation s, List<Doubt> lost) {
         var nodes = new HashSet<String>();
-        return lost.stream().filter(i -> nodes.add(i.node())).map(i -> Remedies.remedy(s, i))
+        return lost.stream().map(Doubt::instance).filter(i -> nodes.add(i.node())).map(i -> Remedies.remedy(s, i))
                 .collect(Collectors.joining(" "));
-    }
-
-    /** Found where no machine was known any more: none can be fenced. */
-    private static boolean unknown(Situation s, Instance instance) {
-        return instance.machine().bootId().isEmpty()
-                && s.node(instance.node()).filter(ObservedNode::exists).isEmpty();
-    }
-
-    /** Whether proof is under way without a person; nothing is proven of what nobody deletes. */
-    private static boolean helped(Situation s, Instance instance, ObservedNode node) {
-        if (Remedies.undeleted(s, instance)) {
-            return false;
-        }
-        var failed = node.fences().stream().filter(f -> f.covers().contains(instance.podUid()))
-                .anyMatch(
-                        f -> f.state() == ObservedFence.State.FAILED || f.state() == ObservedFence.State.CONTRADICTED);
-        var asked = node.fencer() == ObservedNode.Fencer.PERSON;
-        if (s.stillDown(node.name())) {
-            return s.provable(node) && !failed && !asked || s.guarded(node)
-                    || node.outOfService() == OutOfService.UNCONTRADICTED
-                            && s.declared().accepts(Evidence.Kind.OutOfService);
-        }
-        return s.declaredOff(node) || s.lost(node.name()) && s.provable(node) && !failed && !asked
-                || Revocation.applies(s, node) && !fenceIsOnlyRemedy(s, node) || Sealing.awaitsVoters(s, node)
-                || s.agentAloneIsLost(node) && s.pod(instance).isPresent() && !Fencing.overdue(s, instance)
-                || node.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced) && !failed && !asked
-                        && Fencing.needed(s, instance);
-    }
-
-    /** While the claim is held, {@link #lost} reports what blocks the revocation, and a fence would not remove that. */
-    private static boolean fenceIsOnlyRemedy(Situation s, ObservedNode node) {
-        return Failover.refusal(s).isEmpty() && Revocation.obstacle(s, node).filter(Refusal::lasting).isPresent();
     }
 
     private static Optional<Refusal> constraints(Situation s) {
@@ -242,8 +190,7 @@ final class StalledCondition {
 
     /** Its pods may run on no owner that is there: before somebody changes them, the nodes or a claim, nothing helps. */
     private static Optional<Refusal> unplaced(Situation s) {
-        if (s.declared().run() != Declaration.Run.ALWAYS || s.declared().deleting() || !s.quorum().yes()
-                || s.record().held().isPresent() || !s.record().unsettled().isEmpty()) {
+        if (!s.isManaged() || s.record().held().isPresent() || !s.record().unsettled().isEmpty()) {
             return Optional.empty();
         }
         var there = onlineHosts(s);
@@ -256,8 +203,7 @@ final class StalledCondition {
 
     /** A pod waits to start, and every online owner that could run it is cordoned. */
     private static Optional<Refusal> cordoned(Situation s) {
-        if (s.declared().run() != Declaration.Run.ALWAYS || s.declared().deleting() || !s.quorum().yes()
-                || Lists.any(s.record().unsettled(), i -> !s.revocable(i))
+        if (!s.isManaged() || Lists.any(s.record().unsettled(), i -> !s.revocable(i))
                 || s.candidates().isEmpty() && s.record().unsettled().isEmpty()
                 || Lists.any(s.list(), n -> s.state().standing(n).undecided())) {
             return Optional.empty();
@@ -277,9 +223,7 @@ final class StalledCondition {
 
     /** What would run is not there, and does not come by itself. */
     private static Optional<Refusal> refused(Situation s) {
-        return s.declared().run() != Declaration.Run.ALWAYS || s.declared().deleting() || !s.quorum().yes()
-                ? Optional.empty()
-                : NextPod.stuck(s).flatMap(r -> refuse(r.reason(), r.message()));
+        return s.isManaged() ? NextPod.stuck(s) : Optional.empty();
     }
 
     /** The group has failed wherever it could be; it goes on trying where and when it may. */

@@ -99,11 +99,10 @@ public final class ClaimReview {
 
     /** Returns whether the pods of a replaced machine can be proven stopped and started again without an administrator. */
     private static boolean survivesReplacement(Situation s) {
-        return s.record().unsettled().stream().allMatch(i -> s.revocable(i)
-                || s.node(i.node()).filter(n -> Failover.isProvable(s, n)).isPresent()) && canRestart(s);
+        return canRestart(s) && s.record().unsettled().stream().allMatch(i -> StopOutlook.of(s, i).justifiesRelease());
     }
 
-    public static boolean canRestart(Situation s) { return !s.bare() && StartBlockers.anywhere(s).isEmpty(); }
+    static boolean canRestart(Situation s) { return !s.bare() && StartBlockers.anywhere(s).isEmpty(); }
 
     /** Whether somebody else is about to reboot the claimed node, or to switch it off. */
     public static boolean urgent(Situation s) {

@@ -1,17 +1,11 @@
 package io.quorate.core.rules;
 
 import io.quorate.core.owners.Situation;
-import io.quorate.core.proof.Fencing;
 import io.quorate.core.proof.Remedies;
-import io.quorate.core.proof.Sealing;
 import io.quorate.core.reason.Reason;
-import io.quorate.core.record.Evidence;
-import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.ReleaseReason;
-import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.ObservedNode;
-import io.quorate.core.state.ObservedPod;
 import io.quorate.core.step.Refusal;
 import java.util.Optional;
 
@@ -56,60 +50,33 @@ public final class Failover {
             return refuse(node, inTheWay.get().reason(),
                     (owner ? "" : "Node " + node.name() + UNLISTED) + inTheWay.get().message());
         }
-        if (!owner) {
+        return owner ? missingProof(s, node) : Optional.empty();
+    }
+
+    /** Returns why the instances on a failed node cannot be expected to be proven stopped yet. */
+    public static Optional<Refusal> missingProof(Situation s, ObservedNode node) {
+        var open = Lists.filter(StopOutlook.on(s, node.name()), outlook -> !outlook.justifiesRelease());
+        if (open.isEmpty()) {
             return Optional.empty();
         }
-        if (isProvable(s, node)) {
-            return Optional.empty();
-        }
-        var awaitsDeletion = Lists.any(s.record().unsettled(), i -> i.node().equals(node.name()) && awaitsDeletion(s, i));
-        if (!awaitsDeletion && Revocation.applies(s, node)) {
+        if (open.stream().allMatch(outlook -> outlook.has(ProofRoute.REVOCATION))) {
             return Revocation.obstacle(s, node).map(r -> r.to("Failover from " + node.name()));
         }
-        if (Sealing.awaitsVoters(s, node)) {
+        if (open.stream().allMatch(outlook -> outlook.has(ProofRoute.CONNECTING_VOTERS))) {
             return Optional.of(Refusal.passing("Failover from " + node.name(), Reason.Settling,
                     "The operator has a new leader, which waits for the agents of the other nodes to connect. No action is needed."));
         }
-        return refuse(node, Reason.EvidenceMissing,
-                s.lost(node.name()) ? remedy(s) : "Node " + node.name() + " is not Ready" + unfenced(node));
-    }
-
-    /** Returns whether the stop of each instance on the node can be proven without a revocation. */
-    public static boolean isProvable(Situation s, ObservedNode node) {
-        return s.record().unsettled(i -> i.node().equals(node.name()) && !s.revocable(i)).stream()
-                .allMatch(i -> !awaitsDeletion(s, i) && isProvable(s, i, node));
-    }
-
-    private static boolean awaitsDeletion(Situation s, Instance i) {
-        return (s.lost(i.node()) || s.replaced(i)) && !s.revocable(i) && Remedies.undeleted(s, i);
-    }
-
-    private static boolean isProvable(Situation s, Instance i, ObservedNode node) {
-        var inTime = s.pod(i).isPresent() && !Fencing.overdue(s, i);
-        var deleted = s.pod(i).map(ObservedPod::deleted).orElse(true);
-        if (s.provableWithoutFence(i, node)
-                || deleted && node.fencer() != ObservedNode.Fencer.PERSON && Fencing.underWay(s, node, i)) {
-            return true;
-        }
-        if (s.replaced(i)) {
-            return s.replacementIsEvidence(i) && inTime && (deleted || ClaimReview.canRestart(s));
-        }
-        return inTime && (s.online(node.name()) || s.agentAloneIsLost(node))
-                || node.fenceable() && s.declared().accepts(Evidence.Kind.NodeFenced)
-                        && (node.exists() || !i.machine().bootId().isEmpty())
-                        && (s.lost(node.name()) || inTime || Fencing.needed(s, i));
+        return refuse(node, Reason.EvidenceMissing, s.lost(node.name())
+                ? remedy(s)
+                : "Node " + node.name() + " is not Ready and cannot be fenced. Check its kubelet, or power off "
+                        + node.name() + ".");
     }
 
     /** The same for what is told: only where nothing else keeps the group from moving. */
     public static Optional<Refusal> refusal(Situation s) {
         return s.record().held().map(c -> s.state().node(c.node())).filter(n -> due(s, n).isPresent())
-                .filter(n -> s.declared().run() == Declaration.Run.ALWAYS && !s.declared().deleting()
-                        && s.quorum().yes() && OwnerChange.refusal(s).isEmpty() && Adoption.node(s).isEmpty())
+                .filter(n -> s.isManaged() && OwnerChange.refusal(s).isEmpty() && Adoption.node(s).isEmpty())
                 .flatMap(n -> bar(s, n));
-    }
-
-    public static String unfenced(ObservedNode node) {
-        return " and cannot be fenced. Check its kubelet, or power off " + node.name() + ".";
     }
 
     private static String remedy(Situation s) {

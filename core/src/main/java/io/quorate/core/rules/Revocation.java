@@ -32,25 +32,34 @@ public final class Revocation {
     private Revocation() {}
 
     /** Returns whether the votes would be revoked if the node's kubelet failed. */
-    public static boolean isAvailable(Situation s, ObservedNode node) {
+    static boolean isAvailable(Situation s, ObservedNode node) {
         return s.declared().failover().revokesVotes() && s.state().agents().seal().revocable()
                 && s.guarded(node);
     }
 
     /** Returns whether the node's kubelet has failed, and revoking the votes can prove the stop. */
-    public static boolean applies(Situation s, ObservedNode node) {
+    static boolean applies(Situation s, ObservedNode node) {
         var health = s.state().standing(node.name());
         return (health == NodeHealth.SILENT || health == NodeHealth.NOT_READY) && isAvailable(s, node);
     }
 
     /** Returns why the votes are not revoked yet. */
-    public static Optional<Refusal> obstacle(Situation s, ObservedNode node) {
+    static Optional<Refusal> obstacle(Situation s, ObservedNode node) {
         return StartBlockers.after(s, node.name()).or(() -> awaitsHeartbeats(s, node)
                 ? Optional.of(Refusal.passing("Failover from " + node.name(), Reason.Settling,
                         "The instance keeps running until heartbeats of"
                                 + " the other owners show that only " + node.name()
                                 + " has failed. No action is needed."))
                 : Optional.empty());
+    }
+
+    /**
+     * Returns whether the pods are already given up, but the votes stay because the group could not start elsewhere. Before that,
+     * {@link Failover} reports the obstacle, which no other proof would remove.
+     */
+    static boolean isStuck(Situation s, ObservedNode node) {
+        return (s.record().held().isEmpty() || s.declared().deleting())
+                && obstacle(s, node).filter(Refusal::lasting).isPresent();
     }
 
     /** Returns whether the group waits for heartbeats, which trigger no reconciliation. */

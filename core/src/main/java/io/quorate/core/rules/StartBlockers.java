@@ -55,10 +55,10 @@ public final class StartBlockers {
 
     /** The same of the situation as it would be then. */
     public static Optional<Refusal> afterwards(Situation s) {
-        var all = Stream.of(gravest(s), workload(s), undeclared(s), settling(s), place(s),
-                s.bare() ? refuse(Reason.NoController, ClaimReview.BARE) : Optional.<Refusal>empty(), nothing(s))
-                .flatMap(Optional::stream).toList();
-        return Lists.find(all, Refusal::lasting).or(() -> all.stream().findFirst());
+        var all = List.of(gravest(s), workload(s), undeclared(s), settling(s), place(s),
+                s.bare() ? refuse(Reason.NoController, ClaimReview.BARE) : Optional.<Refusal>empty(), nothing(s));
+        return Lists.find(all, r -> r.filter(Refusal::lasting).isPresent())
+                .or(() -> Lists.find(all, Optional::isPresent)).flatMap(r -> r);
     }
 
     /** Why no part could start, of those that wait for no other: one that has nothing to run keeps none of the others. */
