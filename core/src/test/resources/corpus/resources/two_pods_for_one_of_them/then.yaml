@@ -10,7 +10,7 @@ conditions:
   Active: "FALSE SeveralPods — exporter-a, exporter-b are waiting at the scheduling gate, but only one pod may start. Scale the workload down to one replica."
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
-  Stalled: FALSE NoPersonNeeded
+  Stalled: "TRUE SeveralPods — exporter-a, exporter-b are waiting at the scheduling gate, but only one pod may start. Scale the workload down to one replica."
   ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
 votes:
   n202: "counted, ACTIVE Claimed"

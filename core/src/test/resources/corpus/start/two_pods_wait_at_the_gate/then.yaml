@@ -9,7 +9,7 @@ conditions:
   Active: "FALSE SeveralPods — db-a, db-b are waiting at the scheduling gate, but only one pod may start. Scale the workload down to one replica."
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
-  Stalled: FALSE NoPersonNeeded
+  Stalled: "TRUE SeveralPods — db-a, db-b are waiting at the scheduling gate, but only one pod may start. Scale the workload down to one replica."
   ReadyToFailOver: FALSE NotActive — The group starts next on n202.
 votes:
   n202: "counted, READY Eligible"

@@ -98,7 +98,7 @@ public enum Reason {
     ReplacementPending(INFO, "An owner is about to be added, replaced or removed."),
     RunAlways(INFO, "The group started because spec.run is Always again."),
     Settling(INFO, "The group waits briefly for more owners, heartbeats or agents."),
-    SeveralPods(WARNING, "More than one pod of a workload waits at the scheduling gate."),
+    SeveralPods(NEEDS_PERSON, "More than one pod of a workload waits at the scheduling gate."),
     Soaking(INFO, "The target of a failback has not been up for long enough."),
     SomeOnlyVote(INFO, "Some selected owners cannot run the group, and only vote."),
     SpecUnreadable(NEEDS_PERSON, "This version of the operator cannot read the group's spec."),

@@ -77,7 +77,7 @@ final class Conditions {
         var active = ownerless.map(why -> Active.no(why.reason(), why.message())).orElseGet(() -> aside(active()));
         var suspended = ownerless.map(why -> Suspended.no(why.reason(), why.message())).orElseGet(this::suspended);
         var exclusive = exclusive();
-        var stalled = stalled();
+        var stalled = stalled(active);
         var all = new ArrayList<>(List.of(ready(stalled, quorate, active, exclusive), quorate, active, exclusive,
                 suspended, stalled, readyToFailOver));
         selection.ifPresent(owners -> all.add(new Condition(ConditionType.OwnersSelected,
@@ -421,9 +421,11 @@ final class Conditions {
                 : "The group resumes automatically when quorum is restored.";
     }
 
-    private Condition stalled() {
+    private Condition stalled(Condition active) {
         return stall.map(r -> Stalled.yes(r.reason(), r.message()))
-                .orElseGet(() -> Stalled.no(Reason.NoPersonNeeded, ""));
+                .orElseGet(() -> active.reason().severity() == Reason.Severity.NEEDS_PERSON
+                        ? Stalled.yes(active.reason(), active.message())
+                        : Stalled.no(Reason.NoPersonNeeded, ""));
     }
 
     /**
