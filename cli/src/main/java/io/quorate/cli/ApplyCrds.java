@@ -14,25 +14,16 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Applies this version's CRDs. Helm does not upgrade CRDs, so the chart runs this command before it upgrades the operator. */
 @Command(name = "apply-crds", mixinStandardHelpOptions = true, description = {
         "Upgrade Quorate's CRDs to this version. A CRD that is newer in the cluster is left unchanged.",
         "helm upgrade runs this command automatically."})
-final class ApplyCrds implements Callable<Integer> {
+final class ApplyCrds extends Subcommand implements Callable<Integer> {
 
     private static final String FIELD_MANAGER = "quorate-apply-crds";
     /** The maximum number of schema entries that a message lists. */
     private static final int MAX_LISTED = 5;
-
-    @Spec
-    private CommandSpec spec;
-
-    @ParentCommand
-    private CommandLine parent;
 
     /** A CRD of this version, and the schema entries that only the cluster's copy has. If there are any, that copy is newer. */
     private record Comparison(CustomResourceDefinition bundled, List<String> newerEntries) {}

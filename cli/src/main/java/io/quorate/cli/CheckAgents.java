@@ -12,23 +12,14 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Checks that every agent answers on its UDP port. {@code helm test} runs this command in the network of a node. */
 @Command(name = "check-agents", mixinStandardHelpOptions = true, description = {
         "Check that the agent of every node answers on its UDP port. Run this on a node, as helm test does."})
-final class CheckAgents implements Callable<Integer> {
+final class CheckAgents extends Subcommand implements Callable<Integer> {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_NODES_SHOWN = 10;
-
-    @Spec
-    private CommandSpec spec;
-
-    @ParentCommand
-    private CommandLine parent;
 
     @Mixin
     private OperatorNamespace operator;

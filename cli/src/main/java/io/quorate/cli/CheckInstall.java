@@ -10,25 +10,16 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Checks that the operator has a leader and that admission adds the scheduling gate. {@code helm test} runs this command. */
 @Command(name = "check-install", mixinStandardHelpOptions = true, description = {
         "Check that Quorate works: the operator has a leader, and new pods of groups get the scheduling gate."})
-final class CheckInstall implements Callable<Integer> {
+final class CheckInstall extends Subcommand implements Callable<Integer> {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     /** Two Lease durations: one for the leader to renew the Lease, and one for a standby to take it over. */
     private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(15).multipliedBy(2);
-
-    @Spec
-    private CommandSpec spec;
-
-    @ParentCommand
-    private CommandLine parent;
 
     @Mixin
     private OperatorNamespace operator;

@@ -12,32 +12,23 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Whether anything would wait for ever for an operator that is gone; the chart asks before it is uninstalled. */
 @Command(name = "check-uninstall", mixinStandardHelpOptions = true, description = {
         "Check that Quorate can be uninstalled: no resource group is left, and no pod depends on Quorate.",
         "Without the operator, such pods can neither start nor finish terminating."})
-final class CheckUninstall implements Callable<Integer> {
+final class CheckUninstall extends Subcommand implements Callable<Integer> {
 
     /** Of each kind, as many are named. */
     private static final int NAMED = 10;
-
-    @Spec
-    private CommandSpec spec;
-
-    @ParentCommand
-    private CommandLine line;
 
     @Option(names = "--namespaces", split = ",", paramLabel = "NAME", description = "Comma-separated namespaces to check. Default: all namespaces")
     private List<String> namespaces = List.of();
 
     @Override
     public Integer call() {
-        try (var client = line.client()) {
+        try (var client = parent.client()) {
             var groups = found(client, ResourceGroup.class, "").toList();
             // Whatever is held, or waits, carries the label; all pods of a cluster may be too many to be read.
             var labelled = found(client, Pod.class, Names.GROUP_LABEL).toList();

@@ -5,19 +5,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** Prints a script that makes a shell complete {@code kubectl-quorate}. kubectl completes its plugins through {@link Complete}. */
 @Command(name = "completion", mixinStandardHelpOptions = true, description = {
         "Print a completion script for bash or zsh, or the program by which kubectl completes this plugin."})
-final class Completion implements Callable<Integer> {
+final class Completion extends Subcommand implements Callable<Integer> {
 
     enum Shell {
         bash, zsh, kubectl
     }
-
-    @ParentCommand
-    private CommandLine parent;
 
     @Parameters(paramLabel = "SHELL", description = "One of: ${COMPLETION-CANDIDATES}")
     private Shell shell;

@@ -26,12 +26,9 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** A person's word that a boot of a node has ended, for everything in doubt there. */
 @Command(name = "confirm-stopped", mixinStandardHelpOptions = true, description = {
@@ -39,13 +36,7 @@ import picocli.CommandLine.Spec;
                 + " given boot.",
         "Groups that accept the evidence Attested then start on another node. If the confirmation is false, two"
                 + " instances can run at once."})
-final class ConfirmStopped implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec;
-
-    @ParentCommand
-    private CommandLine line;
+final class ConfirmStopped extends Subcommand implements Callable<Integer> {
 
     @Parameters(paramLabel = "NODE", arity = "0..1", description = "Name of the node. Without it, the command lists what is in doubt.")
     private String node;
@@ -71,8 +62,8 @@ final class ConfirmStopped implements Callable<Integer> {
         if (node == null && bootId != null) {
             throw new ParameterException(spec.commandLine(), "--boot-id " + bootId + ": also name the node");
         }
-        try (var client = line.client()) {
-            return node == null ? list(doubts(client), line.terminal()) : confirm(client);
+        try (var client = parent.client()) {
+            return node == null ? list(doubts(client), parent.terminal()) : confirm(client);
         }
     }
 

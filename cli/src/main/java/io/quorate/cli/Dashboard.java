@@ -13,30 +13,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Serves the page on loopback, or writes it to a file. */
 @Command(name = "dashboard", mixinStandardHelpOptions = true, description = "Show the groups on a live, read-only page in your browser.")
-final class Dashboard implements Callable<Integer> {
+final class Dashboard extends Subcommand.ForGroups implements Callable<Integer> {
 
     private static final int MAX_PORT = 65_535;
-
-    @Spec
-    private CommandSpec spec;
-
-    @ParentCommand
-    private CommandLine parent;
-
-    @Mixin
-    private NamespaceOptions namespaces;
-
-    @Mixin
-    private OperatorOptions operator;
 
     @Option(names = "--port", paramLabel = "PORT", description = "The port on 127.0.0.1. Default: any free port")
     private int port;

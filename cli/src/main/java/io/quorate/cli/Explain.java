@@ -4,30 +4,20 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.cli.access.Namespaces;
 import io.quorate.cli.access.Spelling;
 import io.quorate.cli.model.GroupView;
 import io.quorate.cli.text.ExplainText;
 import io.quorate.observe.workload.PodReading;
 import java.util.Optional;
 import java.util.stream.Stream;
-import io.quorate.cli.access.Namespaces;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** Collects what the status says about one group, and ends with what would help. */
 @Command(name = "explain", mixinStandardHelpOptions = true, description = "Explain why a group is where it is, what it waits for, and what would help.")
-final class Explain implements Runnable {
-
-    @ParentCommand
-    private CommandLine parent;
-
-    @Mixin
-    private NamespaceOptions namespaces;
-
-    @Mixin
-    private OperatorOptions operator;
+final class Explain extends Subcommand.ForGroups implements Runnable {
 
     @Mixin
     private OutputOption output;

@@ -5,20 +5,10 @@ import io.quorate.cli.text.HistoryText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** Shows the decisions that a group's status lists. */
 @Command(name = "history", mixinStandardHelpOptions = true, description = "Show a group's last ten moves, with their cause, proof and phases.")
-final class History implements Runnable {
-
-    @ParentCommand
-    private CommandLine parent;
-
-    @Mixin
-    private NamespaceOptions namespaces;
-
-    @Mixin
-    private OperatorOptions operator;
+final class History extends Subcommand.ForGroups implements Runnable {
 
     @Mixin
     private OutputOption output;

@@ -15,31 +15,16 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Creates or deletes a Relocation. */
 @Command(name = "move", mixinStandardHelpOptions = true, description = {
         "Move a group to another of its nodes. It stops on the old node before it starts on the new one."})
-final class Move implements Callable<Integer> {
+final class Move extends Subcommand.ForGroups implements Callable<Integer> {
 
     private static final Duration MAX_STAY = Duration.ofDays(365);
-
-    @Spec
-    private CommandSpec spec;
-
-    @ParentCommand
-    private CommandLine parent;
-
-    @Mixin
-    private NamespaceOptions namespaces;
-
-    @Mixin
-    private OperatorOptions operator;
 
     @Mixin
     private OutputOption output;

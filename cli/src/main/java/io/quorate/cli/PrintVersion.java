@@ -8,14 +8,10 @@ import io.quorate.version.Version;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** Prints the versions. The first line equals the output of {@code --version}, and an unreachable cluster is no error. */
 @Command(name = "version", mixinStandardHelpOptions = true, description = "Print the version of this plugin, and that of the operator.")
-final class PrintVersion implements Runnable {
-
-    @ParentCommand
-    private CommandLine parent;
+final class PrintVersion extends Subcommand implements Runnable {
 
     @Mixin
     private OperatorOptions operator;

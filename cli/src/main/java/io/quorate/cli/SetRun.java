@@ -12,21 +12,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** Changes {@code spec.run} of a group. */
-abstract sealed class SetRun implements Runnable {
-
-    @ParentCommand
-    private CommandLine parent;
-
-    @Mixin
-    private NamespaceOptions namespaces;
-
-    @Mixin
-    private OperatorOptions operator;
+abstract sealed class SetRun extends Subcommand.ForGroups implements Runnable {
 
     @Parameters(paramLabel = "GROUP", description = "The name of the group.")
     private String name;

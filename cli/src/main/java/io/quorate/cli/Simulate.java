@@ -20,31 +20,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Predicts outages. */
 @Command(name = "simulate", mixinStandardHelpOptions = true, description = {
         "Predict what the loss or the drain of nodes would do to all groups. Changes nothing.",
         "Exits with 1 if a group would stay down, need a person or block the drain, or if its outcome is unknown."})
-final class Simulate implements Callable<Integer> {
+final class Simulate extends Subcommand.ForGroups implements Callable<Integer> {
 
     private static final int MAX_PAIR_NODES = 200;
-
-    @Spec
-    private CommandSpec spec;
-
-    @ParentCommand
-    private CommandLine parent;
-
-    @Mixin
-    private NamespaceOptions namespaces;
-
-    @Mixin
-    private OperatorOptions operator;
 
     @Mixin
     private OutputOption output;

@@ -15,22 +15,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** Shows where each group runs, where it would go, and what is going on. */
 @Command(name = "status", mixinStandardHelpOptions = true, description = "Show where each group runs and where it would go, problems first.")
-final class Status implements Callable<Integer> {
+final class Status extends Subcommand.ForGroups implements Callable<Integer> {
 
     private static final Duration REFRESH = Duration.ofMillis(500);
-
-    @ParentCommand
-    private CommandLine parent;
-
-    @Mixin
-    private NamespaceOptions namespaces;
-
-    @Mixin
-    private OperatorOptions operator;
 
     @Mixin
     private OutputOption output;
