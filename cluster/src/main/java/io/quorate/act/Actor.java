@@ -17,7 +17,6 @@ import io.quorate.record.GroupRecords;
 import io.quorate.record.NodeRecords;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -125,8 +124,8 @@ public final class Actor {
         changed.setSpec(group.getSpec());
         var before = Optional.ofNullable(group.getStatus()).orElse(ResourceGroupStatus.EMPTY);
         // What is about to be started is suspended no more, should nobody live to say so.
-        changed.setStatus(before.withEpoch(epoch).withConditions(Optional.ofNullable(before.conditions())
-                .orElse(List.of()).stream().filter(c -> !"Suspended".equals(c.getType())).toList()));
+        changed.setStatus(before.withEpoch(epoch).withConditions(
+                group.conditions().stream().filter(c -> !"Suspended".equals(c.getType())).toList()));
         api.updateStatus(changed);
     }
 

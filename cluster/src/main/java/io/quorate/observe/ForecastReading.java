@@ -123,7 +123,7 @@ public final class ForecastReading {
         var state = answer.apply(observed.withNodes(seen)
                 .with(around.withTestimony(around.testimony().withUnavailableAgents(agentless))));
         return new Baseline(state, Declarations.blocksDrain(group),
-                doubt.or(() -> unsettled(group, status)).or(() -> mismatch(state, status)),
+                doubt.or(() -> unsettled(group, status)).or(() -> mismatch(state, group, status)),
                 new OutageRisks(cluster, group, state)::of, answer);
     }
 
@@ -142,17 +142,17 @@ public final class ForecastReading {
         if (!Objects.equals(status.observedGeneration(), group.getMetadata().getGeneration())) {
             return Optional.of("The operator has not reconciled its current spec yet.");
         }
-        return condition(status, "Ready").filter(ready -> !ready.getStatus().equals("True"))
-                .or(() -> condition(status, "Quorate").filter(quorate -> quorate.getStatus().equals("Unknown")))
+        return group.condition("Ready").filter(ready -> !ready.getStatus().equals("True"))
+                .or(() -> group.condition("Quorate").filter(quorate -> quorate.getStatus().equals("Unknown")))
                 .map(c -> "It is not healthy now (" + c.getReason() + ").")
                 .or(() -> status.owners().stream().filter(owner -> Reason.Unproven.matches(owner.reason())).findFirst()
                         .map(OwnerStatus::message))
-                .or(() -> condition(status, "ReadyToFailOver")
+                .or(() -> group.condition("ReadyToFailOver")
                         .filter(c -> Reason.parse(c.getReason()).filter(OPERATOR_FINDINGS::contains).isPresent())
                         .map(Condition::getMessage));
     }
 
-    private static Optional<String> mismatch(GroupState state, ResourceGroupStatus status) {
+    private static Optional<String> mismatch(GroupState state, ResourceGroup group, ResourceGroupStatus status) {
         if (state.nodes().values().stream().allMatch(node -> node.record().isEmpty())) {
             return Optional
                     .of("The records of its nodes are not in the operator's namespace. Check --operator-namespace.");
@@ -161,7 +161,7 @@ public final class ForecastReading {
         var reported = status.owners().stream().collect(Collectors.toMap(OwnerStatus::node, owner -> owner));
         var sameOwners = report.owners().stream().allMatch(own -> reported.containsKey(own.node())
                 && own.barred() == (reported.get(own.node()).takeOver() == OwnerStatus.TakeOver.Impossible));
-        var promise = condition(status, "ReadyToFailOver");
+        var promise = group.condition("ReadyToFailOver");
         var own = report.condition(ConditionType.ReadyToFailOver);
         var sameProof = promise.stream().noneMatch(c -> c.getStatus().equals("True") && own.reason() == Reason.NoFencing
                 || Reason.NoFencing.matches(c.getReason()) && own.answer() != Report.Answer.FALSE);
@@ -169,9 +169,5 @@ public final class ForecastReading {
                 ? Optional.empty()
                 : Optional.of(
                         "Its status does not match the objects in the cluster. The operator refreshes it within five minutes.");
-    }
-
-    private static Optional<Condition> condition(ResourceGroupStatus status, String type) {
-        return status.conditions().stream().filter(c -> c.getType().equals(type)).findFirst();
     }
 }

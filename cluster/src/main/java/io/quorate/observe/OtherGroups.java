@@ -3,7 +3,6 @@ package io.quorate.observe;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.core.record.Allocation;
-import io.quorate.core.record.Lists;
 import io.quorate.core.spec.Constraint;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.ObservedNode;
@@ -16,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The groups that matter to one: those that its constraints name, those that these wait for in turn, and those that want
@@ -57,13 +55,10 @@ public final class OtherGroups {
     public static Other sight(ResourceGroup group) {
         var status = Optional.ofNullable(group.getStatus());
         var declared = Optional.ofNullable(group.getSpec()).map(_ -> Declarations.of(group));
-        var conditions = status.map(ResourceGroupStatus::conditions).orElse(List.of());
         // What is stopped as asked is ready, too, and nothing to start after.
-        var ready = Stream.of("Ready", "Active").allMatch(
-                type -> Lists.any(conditions, c -> c.getType().equals(type) && c.getStatus().equals("True")));
+        var ready = group.holds("Ready") && group.holds("Active");
         return new Other(true, status.map(ResourceGroupStatus::activeNode), ready,
                 declared.map(Declaration::priority).orElse(0), declared.map(Declaration::hosts).orElse(List.of()),
-                declared.map(Declaration::constraints).orElse(List.of()),
-                Lists.any(conditions, c -> c.getType().equals("ReadyToFailOver") && c.getStatus().equals("True")));
+                declared.map(Declaration::constraints).orElse(List.of()), group.holds("ReadyToFailOver"));
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.observe;
 
-import io.fabric8.kubernetes.api.model.Condition;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.core.reason.Reason;
@@ -23,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -93,16 +91,11 @@ final class Rivals {
                 .filter(n -> !n.equals(from)).isPresent();
         return !elsewhere && rival.run() == Declaration.Run.ALWAYS
                 && rival.failover().kind() != FailoverPolicy.Kind.NEVER
-                && !says(group, c -> c.getType().equals("Active") && c.getStatus().equals("True"))
-                && !says(group, c -> c.getType().equals("Quorate") && c.getStatus().equals("False"))
+                && !group.holds("Active")
+                && group.condition("Quorate").filter(c -> c.getStatus().equals("False")).isEmpty()
                 // Who only waits for the evidence has it when this group has.
-                && !says(group, c -> c.getType().equals("Stalled") && c.getStatus().equals("True")
+                && group.condition("Stalled").stream().noneMatch(c -> c.getStatus().equals("True")
                         && !Reason.FenceNeeded.matches(c.getReason()));
-    }
-
-    private static boolean says(ResourceGroup group, Predicate<Condition> condition) {
-        return Optional.ofNullable(group.getStatus()).map(ResourceGroupStatus::conditions).orElse(List.of()).stream()
-                .anyMatch(condition);
     }
 
     /** The first of its owners that is not down, if both groups list it: of others nothing is known here. */

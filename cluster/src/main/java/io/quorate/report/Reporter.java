@@ -1,6 +1,5 @@
 package io.quorate.report;
 
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.quorate.api.v1alpha1.HeldPod;
@@ -63,11 +62,6 @@ public final class Reporter {
                         .allMatch(a -> RelocationView.of(a.phase(), a.message(), r, now).equals(r.getStatus())));
     }
 
-    /** Whether the group was told to be ready. */
-    public static boolean saysReady(ResourceGroup group) {
-        return ready(group.getStatus()).filter(c -> "True".equals(c.getStatus())).isPresent();
-    }
-
     /** Reports that the API server rejects a write for a group that has not been planned yet. */
     public void refused(ResourceGroup group, String why) {
         stalled(group, Reason.WriteRefused, "The API server rejected the operator's next write: " + why);
@@ -125,14 +119,13 @@ public final class Reporter {
         if (next.equals(group.getStatus())) {
             return false;
         }
-        var before = group.getStatus();
         var changed = new ResourceGroup();
         changed.setMetadata(group.getMetadata());
         changed.setSpec(group.getSpec());
         changed.setStatus(next);
         api.updateStatus(changed);
-        announce(before, next, group, reported);
-        announceHeldPods(before, next, group);
+        announce(group, changed, reported);
+        announceHeldPods(group.getStatus(), next, group);
         return true;
     }
 
@@ -142,30 +135,20 @@ public final class Reporter {
                 .filter(o -> Reason.NodeMissing.matches(o.reason())).map(OwnerStatus::node).toList();
     }
 
-    private void announce(ResourceGroupStatus before, ResourceGroupStatus next, ResourceGroup group,
-            Set<Reason> reported) {
-        var missing = new ArrayList<>(missing(next));
-        missing.removeAll(Optional.ofNullable(before).map(Reporter::missing).orElse(List.of()));
+    private void announce(ResourceGroup group, ResourceGroup changed, Set<Reason> reported) {
+        var missing = new ArrayList<>(missing(changed.getStatus()));
+        missing.removeAll(Optional.ofNullable(group.getStatus()).map(Reporter::missing).orElse(List.of()));
         if (!missing.isEmpty() && group.getSpec().nodes() != null) {
             events.tell(group, true, "OwnerMissing", "spec.nodes lists " + String.join(" and ", missing) + ", but the"
                     + " cluster has no such node; correct spec.nodes or add the node");
         }
-        var ready = ready(next).orElseThrow();
+        var ready = changed.condition("Ready").orElseThrow();
         var reason = Reason.valueOf(ready.getReason());
-        if (!reported.contains(reason) && ready(before).filter(c -> reason.matches(c.getReason())).isEmpty()) {
-            events.tell(group, reason.severity() != Reason.Severity.INFO || isStalled(next), reason.name(),
+        if (!reported.contains(reason)
+                && group.condition("Ready").filter(c -> reason.matches(c.getReason())).isEmpty()) {
+            events.tell(group, reason.severity() != Reason.Severity.INFO || changed.holds("Stalled"), reason.name(),
                     ready.getMessage());
         }
-    }
-
-    private static Optional<Condition> ready(ResourceGroupStatus status) {
-        return Optional.ofNullable(status).map(ResourceGroupStatus::conditions).orElse(List.of()).stream()
-                .filter(c -> "Ready".equals(c.getType())).findFirst();
-    }
-
-    private static boolean isStalled(ResourceGroupStatus status) {
-        return status.conditions().stream()
-                .anyMatch(c -> "Stalled".equals(c.getType()) && "True".equals(c.getStatus()));
     }
 
     private void announceHeldPods(ResourceGroupStatus before, ResourceGroupStatus next, ResourceGroup group) {

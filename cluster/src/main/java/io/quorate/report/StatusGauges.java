@@ -11,9 +11,9 @@ import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.core.reason.Reason;
 import java.util.Collection;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -58,39 +58,33 @@ public final class StatusGauges {
         groups.register(allGroups.stream().map(StatusGauges::readinessTags).collect(Collectors.groupingBy(t -> t,
                 Collectors.counting())).entrySet()
                 .stream().<MultiGauge.Row<?>>map(e -> MultiGauge.Row.of(e.getKey(), e.getValue())).toList(), true);
-        problems.register(allGroups.stream().<MultiGauge.Row<?>>flatMap(g -> problems(g).map(c -> MultiGauge.Row
-                .of(groupTags(g).and("condition", c.getType(), "reason", c.getReason()), 1))).toList(), true);
-        spare.register(allGroups.stream().<MultiGauge.Row<?>>flatMap(g -> margin(g).stream()
-                .map(m -> MultiGauge.Row.of(groupTags(g), m))).toList(), true);
-        activeNodes
-                .register(
-                        allGroups
-                                .stream().<MultiGauge.Row<?>>flatMap(
-                                        g -> status(g).map(ResourceGroupStatus::activeNode).stream()
-                                                .map(node -> MultiGauge.Row.of(groupTags(g).and("node", node), 1)))
-                                .toList(),
-                        true);
-        heldPods.register(
-                allGroups.stream().<MultiGauge.Row<?>>flatMap(g -> status(g).map(ResourceGroupStatus::heldPods).stream()
-                        .map(pods -> MultiGauge.Row.of(groupTags(g), pods.size()))).toList(),
-                true);
+        replace(problems, allGroups, g -> problems(g)
+                .map(c -> MultiGauge.Row.of(groupTags(g).and("condition", c.getType(), "reason", c.getReason()), 1)));
+        replace(spare, allGroups, g -> margin(g).stream().map(m -> MultiGauge.Row.of(groupTags(g), m)));
+        replace(activeNodes, allGroups, g -> status(g).map(ResourceGroupStatus::activeNode).stream()
+                .map(node -> MultiGauge.Row.of(groupTags(g).and("node", node), 1)));
+        replace(heldPods, allGroups, g -> status(g).map(ResourceGroupStatus::heldPods).stream()
+                .map(pods -> MultiGauge.Row.of(groupTags(g), pods.size())));
         methods.register(allMethods.stream().<MultiGauge.Row<?>>map(m -> MultiGauge.Row
                 .of(Tags.of("method", m.getMetadata().getName()), isReady(m) ? 1 : 0)).toList(), true);
     }
 
     /** Replaces the series of the groups that cannot be reconciled. Their status may not show that, if it cannot be written. */
     public void updateFailing(Collection<ResourceGroup> failingGroups) {
-        failing.register(
-                failingGroups.stream().<MultiGauge.Row<?>>map(g -> MultiGauge.Row.of(groupTags(g), 1)).toList(), true);
+        replace(failing, failingGroups, g -> Stream.of(MultiGauge.Row.of(groupTags(g), 1)));
+    }
+
+    private static <T> void replace(MultiGauge gauge, Collection<T> all, Function<T, Stream<MultiGauge.Row<?>>> rows) {
+        gauge.register(all.stream().flatMap(rows).toList(), true);
     }
 
     private static boolean isReady(FencingMethod method) {
         return Optional.ofNullable(method.getStatus()).stream().flatMap(s -> s.conditions().stream())
-                .anyMatch(c -> is(c, "Ready", "True"));
+                .anyMatch(c -> c.getType().equals("Ready") && c.getStatus().equals("True"));
     }
 
     private static Tags readinessTags(ResourceGroup group) {
-        var ready = conditions(group).filter(c -> c.getType().equals("Ready")).findFirst();
+        var ready = group.condition("Ready");
         return Tags.of("ready", ready.map(Condition::getStatus).orElse("Unknown"), "reason",
                 ready.map(Condition::getReason).orElse(""));
     }
@@ -101,8 +95,8 @@ public final class StatusGauges {
 
     /** Returns the conditions that indicate a problem. ReadyToFailOver counts only for an active group. */
     private static Stream<Condition> problems(ResourceGroup group) {
-        var active = conditions(group).anyMatch(c -> is(c, "Active", "True"));
-        return conditions(group).filter(c -> switch (c.getType()) {
+        var active = group.holds("Active");
+        return group.conditions().stream().filter(c -> switch (c.getType()) {
             case "Ready", "Quorate", Names.OWNERS_SELECTED -> !c.getStatus().equals("True");
             case "Stalled" -> c.getStatus().equals("True");
             case "ReadyToFailOver" ->
@@ -111,17 +105,9 @@ public final class StatusGauges {
         });
     }
 
-    private static boolean is(Condition condition, String type, String status) {
-        return condition.getType().equals(type) && condition.getStatus().equals(status);
-    }
-
     private static Optional<Integer> margin(ResourceGroup group) {
         return status(group).map(ResourceGroupStatus::quorum)
                 .filter(q -> !Objects.equals(q.online(), q.of())).map(QuorumStatus::margin);
-    }
-
-    private static Stream<Condition> conditions(ResourceGroup group) {
-        return status(group).map(ResourceGroupStatus::conditions).orElse(List.of()).stream();
     }
 
     private static Optional<ResourceGroupStatus> status(ResourceGroup group) {

@@ -39,7 +39,7 @@ final class StatusView {
     static ResourceGroupStatus of(Report report, ResourceGroup group, Instant now) {
         var quorum = report.quorum();
         var rule = QuorumRule.valueOf(quorum.rule().reason().name());
-        var before = Optional.ofNullable(group.getStatus()).map(ResourceGroupStatus::conditions).orElse(List.of());
+        var before = group.conditions();
         var generation = group.getMetadata().getGeneration();
         return new ResourceGroupStatus(generation, report.activeNode().orElse(null),
                 Optional.ofNullable(group.getSpec().nodes()).map(List::getFirst).orElse(null),
@@ -65,7 +65,7 @@ final class StatusView {
     /** The status as it was, with what is to be said first of the spec as it is. */
     static ResourceGroupStatus with(List<Report.Condition> said, ResourceGroup group, Instant now) {
         var status = Optional.ofNullable(group.getStatus()).orElse(ResourceGroupStatus.EMPTY);
-        var before = Optional.ofNullable(status.conditions()).orElse(List.of());
+        var before = group.conditions();
         var types = said.stream().map(c -> c.type().name()).toList();
         return status.withObservedGeneration(group.getMetadata().getGeneration())
                 .withConditions(Stream.concat(before.stream().filter(c -> !types.contains(c.getType())),

@@ -1,6 +1,5 @@
 package io.quorate.reconcile;
 
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.OwnerStatus;
 import io.quorate.api.v1alpha1.ResourceGroup;
@@ -11,7 +10,6 @@ import io.quorate.observe.node.Nodes;
 import io.quorate.observe.policy.Declarations;
 import io.quorate.observe.workload.PodReading;
 import io.quorate.port.ApiReader;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,7 +27,7 @@ public final class DrainGuard {
                         .filter(group -> group.getSpec() != null && group.getStatus() != null
                                 && Declarations.blocksDrain(group))
                         .filter(group -> isBeingDrained(group.getStatus(), pod.getSpec().getNodeName())))
-                .flatMap(group -> obstacle(group.getStatus()).map(why -> message(group, why)));
+                .flatMap(group -> obstacle(group).map(why -> message(group, why)));
     }
 
     private static boolean mayBeRunning(Pod pod) {
@@ -43,9 +41,9 @@ public final class DrainGuard {
                 && api.node(node).filter(Nodes::ready).filter(Nodes::isDraining).isPresent();
     }
 
-    private Optional<String> obstacle(ResourceGroupStatus status) {
-        var quorate = Objects.requireNonNullElse(status.conditions(), List.<Condition>of()).stream()
-                .filter(c -> "Quorate".equals(c.getType())).findFirst();
+    private Optional<String> obstacle(ResourceGroup group) {
+        var status = group.getStatus();
+        var quorate = group.condition("Quorate");
         if (quorate.isEmpty() || Reason.ReconcileFailed.matches(quorate.get().getReason())) {
             return Optional.empty();
         }

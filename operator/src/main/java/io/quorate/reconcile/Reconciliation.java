@@ -18,7 +18,6 @@ import io.quorate.reconcile.Progress.Outcome;
 import io.quorate.reconcile.StatusTiming.Due;
 import io.quorate.reconcile.TrackedGroup.Requeue;
 import io.quorate.report.FailureConditions;
-import io.quorate.report.Reporter;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -245,7 +244,7 @@ public final class Reconciliation {
     private StatusTiming statusTiming(boolean failed) {
         var state = current.observation().state();
         var unseenOwner = state.declared().nodes().stream().anyMatch(node -> state.standing(node).unseen());
-        return new StatusTiming(failed || current.isReady() != Reporter.saysReady(current.observation().group()),
+        return new StatusTiming(failed || current.isReady() != current.observation().group().holds("Ready"),
                 Optional.of(loop.heartbeats.sighted()).filter(_ -> unseenOwner),
                 tracked.sinceLastStep().filter(_ -> !current.isReady()), loop.permits.hasQueuedThreads(),
                 current.isCached());

@@ -5,7 +5,6 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.ResourceGroup;
-import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.core.reason.Reason;
 import io.quorate.observe.policy.LabelSelectors;
 import io.quorate.port.InformerCache;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -37,10 +35,7 @@ final class PoolTriggers {
     /** A node that changes before the status shows the need is not missed, because that status update triggers the group. */
     private static boolean isIncomplete(ResourceGroup group) {
         return group.getSpec() != null && group.getSpec().owners() != null
-                && Optional.ofNullable(group.getStatus()).map(ResourceGroupStatus::conditions).orElse(List.of())
-                        .stream()
-                        .noneMatch(c -> Names.OWNERS_SELECTED.equals(c.getType())
-                                && Reason.Complete.matches(c.getReason()));
+                && group.condition(Names.OWNERS_SELECTED).filter(c -> Reason.Complete.matches(c.getReason())).isEmpty();
     }
 
     void onChange(String node) { changedNodes.add(node); }

@@ -354,7 +354,7 @@ class ReconciliationTest {
     void a_status_that_wrongly_says_ready_is_corrected_at_once() {
         showReady();
         reconcile();
-        assertThat(Reporter.saysReady(stored())).isFalse();
+        assertThat(stored().holds("Ready")).isFalse();
     }
 
     private void showReady() { setStatus("{conditions: [{type: Ready, status: 'True', reason: Active}]}"); }

@@ -3,6 +3,7 @@ package io.quorate.api.v1alpha1;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Categories;
@@ -11,6 +12,8 @@ import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.util.List;
+import java.util.Optional;
 
 /** One highly available application: on which nodes it may run, and what it needs of them. */
 @Group(ResourceGroup.GROUP)
@@ -37,4 +40,18 @@ public class ResourceGroup extends CustomResource<ResourceGroupSpec, ResourceGro
     public static final String GROUP = "quorate.io";
 
     private static final long serialVersionUID = 1L;
+
+    /** Returns the conditions in the status, or none if there is no status yet. */
+    public List<Condition> conditions() {
+        return Optional.ofNullable(getStatus()).map(ResourceGroupStatus::conditions).orElse(List.of());
+    }
+
+    public Optional<Condition> condition(String type) {
+        return conditions().stream().filter(c -> type.equals(c.getType())).findFirst();
+    }
+
+    /** Returns whether the condition of this type is {@code True}. */
+    public boolean holds(String type) {
+        return condition(type).filter(c -> "True".equals(c.getStatus())).isPresent();
+    }
 }
