@@ -113,7 +113,9 @@ final class SmallWorld {
             nodeRecords.put(names.get(i), nodeRecord(i));
         }
         declared = new Declaration("shop", "db", "group-uid", names, Declaration.Run.ALWAYS, 0, start.policy(),
-                StartupPolicy.FIRST_AVAILABLE, FailoverPolicy.nextInOrder(GRACE), FailbackPolicy.NEVER,
+                StartupPolicy.FIRST_AVAILABLE,
+                new FailoverPolicy(FailoverPolicy.Kind.NEXT_IN_ORDER, GRACE, Optional.empty(), Optional.empty(), true),
+                FailbackPolicy.NEVER,
                 new FencingPolicy(Set.of(Evidence.Kind.NodeFenced, Evidence.Kind.OutOfService), false, LONG),
                 List.of(Resource.MAIN), List.of(), Optional.empty(), false, Optional.empty());
     }

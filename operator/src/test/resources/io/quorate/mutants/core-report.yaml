@@ -30,9 +30,9 @@
 - {rule: who stays for a relocation looks again at its end, file: core/report/RequeueAfter.java, find: "Relocations.ruling(s.state()).ifPresent(r -> again.at(r.until()));", replace: ""}
 - {rule: a fence is not given up while a group says that it waits, file: core/report/RequeueAfter.java, find: "return !report.fences().isEmpty() ||", replace: "return"}
 - {rule: who waits looks though nothing wakes it, file: core/report/RequeueAfter.java, find: "&& (report.condition(ConditionType.Ready).answer() != Report.Answer.TRUE || report.condition(ConditionType.Active).answer() != Report.Answer.TRUE)", replace: "&& false"}
-- {rule: an expression that cannot be evaluated is told, file: core/report/StalledCondition.java, find: "return expression(s).or(() -> pending(s))", replace: "return pending(s)"}
+- {rule: an expression that cannot be evaluated is told, file: core/report/StalledCondition.java, find: ".or(() -> expression(s))", replace: ""}
 - {rule: who waits for a resource that was taken out is told so, file: core/report/StalledCondition.java, find: ".or(() -> unnamed(s))", replace: ""}
-- {rule: a group that is not to run asks nobody to mend it, file: core/report/StalledCondition.java, find: "if (s.declared().run() != Declaration.Run.ALWAYS || s.declared().deleting()) { return Optional.empty(); } var there", replace: "var there"}
+- {rule: a group that is not to run asks nobody to mend it, file: core/report/StalledCondition.java, find: "if (s.declared().run() != Declaration.Run.ALWAYS) { return Optional.empty(); } var there", replace: "var there"}
 - {rule: a person is asked once no owner takes the pod, file: core/report/StalledCondition.java, find: "|| tried && t.stays(s).isPresent()", replace: ""}
 - {rule: nobody is asked for room that is missing, file: core/report/StalledCondition.java, find: "|| tried && t.stays(s).isPresent()", replace: "|| true"}
 - {rule: a list that is not taken over is put right before the group can move, file: core/report/StalledCondition.java, find: "Failover.due(s, n).isEmpty()", replace: "!s.lost(n.name())"}

@@ -134,19 +134,15 @@ final class Conditions {
                                     .map(Refusal::message).orElse("")));
         }
         return gravest().map(this::underWay).or(() -> onUnreadyNode(held.get().node()))
-                .or(() -> unreportedExit(held.get().node())).orElseGet(() -> Active.yes(Reason.InstancesReady,
-                        podNames()
-                                + (shown.size() > 1 && Lists
-                                        .filter(shown, r -> !r.pod().isEmpty() && r.state() == Report.State.Ready)
-                                        .size() > 1
-                                                ? " are ready on "
-                                                : " is ready on ")
-                                + held.get().node() + "."
-                                + Failover.refusal(s)
-                                        .or(() -> ClaimReview.urgent(s) ? ClaimReview.refusal(s) : Optional.empty())
-                                        .or(() -> Failback.waits(s))
-                                        .map(r -> " " + r.what() + " is on hold. " + r.message())
-                                        .orElse("")));
+                .or(() -> unreportedExit(held.get().node())).orElseGet(() -> running(held.get().node()));
+    }
+
+    private Condition running(String node) {
+        var onHold = Failover.refusal(s).or(() -> ClaimReview.urgent(s) ? ClaimReview.refusal(s) : Optional.empty())
+                .or(() -> Failback.waits(s)).map(r -> " " + r.what() + " is on hold. " + r.message()).orElse("");
+        var pods = readyPods();
+        return Active.yes(Reason.InstancesReady,
+                String.join(", ", pods) + (pods.size() > 1 ? " are ready on " : " is ready on ") + node + "." + onHold);
     }
 
     /** A kubelet that has lost its container runtime no longer updates the status of its pods. */
@@ -155,7 +151,7 @@ final class Conditions {
         return health.heard() && health != NodeHealth.ONLINE
                 ? Optional.of(Active.unknown(Reason.NodeNotReady,
                         Sentences.join(health.describe(node),
-                                "The status of " + podNames() + " may be out of date.", paused(),
+                                "The status of " + String.join(", ", readyPods()) + " may be out of date.", paused(),
                                 Failover.refusal(s).map(r -> r.what() + " is on hold. " + r.message()).orElse(""))))
                 : Optional.empty();
     }
@@ -175,15 +171,9 @@ final class Conditions {
                 .findFirst();
     }
 
-    /** A plain loop: every plan of a healthy group builds this text. */
-    private String podNames() {
-        var names = "";
-        for (var resource : shown) {
-            if (!resource.pod().isEmpty() && resource.state() == Report.State.Ready) {
-                names = names.isEmpty() ? resource.pod() : names + ", " + resource.pod();
-            }
-        }
-        return names;
+    private List<String> readyPods() {
+        return shown.stream().filter(r -> !r.pod().isEmpty() && r.state() == Report.State.Ready).map(Shown::pod)
+                .toList();
     }
 
     /** With what waits at the gate beside it, and is none of the group's to start. */

@@ -14,7 +14,6 @@ import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.record.Sentences;
-import io.quorate.core.record.Workload;
 import io.quorate.core.report.Report.Doubt;
 import io.quorate.core.rules.Failover;
 import io.quorate.core.rules.NextPod;
@@ -30,7 +29,6 @@ import io.quorate.core.state.OutOfService;
 import io.quorate.core.state.Recorded;
 import io.quorate.core.state.Surroundings;
 import io.quorate.core.step.Refusal;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -57,25 +55,18 @@ final class StalledCondition {
                             + Remedies.names(s.record().unsettled()) + ". Stop all but one with `kubectl -n "
                             + s.declared().namespace() + " delete pod NAME`.");
         }
-        if (!s.declared().deleting() && misplaced(s)) {
+        if (s.declared().deleting()) {
+            return fence(s, doubts).or(() -> StartLoop.stuck(s)).or(() -> window(s));
+        }
+        if (misplaced(s)) {
             return refuse(Reason.Contradiction,
                     Remedies.names(s.record().unsettled().stream().filter(Instance::ungated).toList())
                             + " never passed the scheduling gate and may be running where the group is"
                             + " not allowed to run. Delete each such pod with `kubectl -n "
                             + s.declared().namespace() + " delete pod NAME`.");
         }
-        if (!s.declared().deleting()) {
-            var problems = new ArrayList<String>();
-            for (var workload : s.state().workloads().values()) {
-                if (workload instanceof Workload.Invalid(List<String> all)) {
-                    problems.addAll(all);
-                }
-            }
-            if (!problems.isEmpty()) {
-                return refuse(Reason.InvalidWorkload, Sentences.join(problems.stream().sorted().toList()));
-            }
-        }
-        return expression(s).or(() -> pending(s)).or(() -> gone(s)).or(() -> fence(s, doubts)).or(() -> lost(s))
+        return StartBlockers.workload(s).or(() -> expression(s)).or(() -> pending(s)).or(() -> gone(s))
+                .or(() -> fence(s, doubts)).or(() -> lost(s))
                 .or(() -> unnamed(s))
                 .or(() -> refused(s)).or(() -> unplaced(s)).or(() -> cordoned(s))
                 .or(() -> avoided(s)).or(() -> StartLoop.stuck(s))
@@ -99,14 +90,12 @@ final class StalledCondition {
     }
 
     private static Optional<Refusal> expression(Situation s) {
-        return s.declared().deleting()
-                ? Optional.empty()
-                : s.state().surroundings().wrong().flatMap(why -> refuse(Reason.InvalidExpression, why));
+        return s.state().surroundings().wrong().flatMap(why -> refuse(Reason.InvalidExpression, why));
     }
 
     /** What runs on is of no resource in the spec, and a pod waits for it at the gate, or it was to be adopted. */
     private static Optional<Refusal> unnamed(Situation s) {
-        return s.declared().deleting() || s.candidates().isEmpty() && s.record().unsettled(Instance::ungated).isEmpty()
+        return s.candidates().isEmpty() && s.record().unsettled(Instance::ungated).isEmpty()
                 ? Optional.empty()
                 : StartBlockers.undeclared(s).filter(r -> r.reason() == Reason.UnknownResource);
     }
@@ -167,9 +156,7 @@ final class StalledCondition {
     }
 
     private static Optional<Refusal> constraints(Situation s) {
-        return s.declared().deleting()
-                ? Optional.empty()
-                : Unsatisfiable.why(s.state()).flatMap(why -> refuse(Reason.Contradiction, why));
+        return Unsatisfiable.why(s.state()).flatMap(why -> refuse(Reason.Contradiction, why));
     }
 
     /** The group would never go back, and nobody would know. */
@@ -182,7 +169,7 @@ final class StalledCondition {
 
     /** Without other owners the group never has its quorum again. */
     private static Optional<Refusal> gone(Situation s) {
-        return s.declared().run() != Declaration.Run.ALWAYS || s.declared().deleting()
+        return s.declared().run() != Declaration.Run.ALWAYS
                 ? Optional.empty()
                 : DeletedOwners.remedyIfQuorumImpossible(s)
                         .flatMap(r -> refuse(Reason.OwnersGone, "Quorum cannot be restored automatically. " + r));
@@ -228,7 +215,7 @@ final class StalledCondition {
 
     /** The group has failed wherever it could be; it goes on trying where and when it may. */
     private static Optional<Refusal> avoided(Situation s) {
-        if (s.declared().run() != Declaration.Run.ALWAYS || s.declared().deleting()) {
+        if (s.declared().run() != Declaration.Run.ALWAYS) {
             return Optional.empty();
         }
         var there = onlineHosts(s);

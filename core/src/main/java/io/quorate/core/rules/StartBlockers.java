@@ -158,7 +158,7 @@ public final class StartBlockers {
         return Lists.any(s.declared().workloads(), r -> r.name().equals(resource));
     }
 
-    private static Optional<Refusal> workload(Situation s) {
+    public static Optional<Refusal> workload(Situation s) {
         var problems = new ArrayList<String>();
         for (var resource : s.declared().workloads()) {
             if (s.state().workload(resource.name()) instanceof Workload.Invalid(List<String> one)) {

@@ -35,8 +35,4 @@ public record FailoverPolicy(Kind kind, Duration grace, Optional<Duration> notRe
     public boolean patient() {
         return grace.compareTo(GRACE) > 0;
     }
-
-    public static FailoverPolicy nextInOrder(Duration grace) {
-        return new FailoverPolicy(Kind.NEXT_IN_ORDER, grace, Optional.empty(), Optional.empty(), true);
-    }
 }
