@@ -30,6 +30,7 @@ class DocsTest {
     private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```$");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern SOURCE = Pattern.compile("`([\\w/]+\\.java)`");
+    private static final Pattern METHOD = Pattern.compile("`([\\w/]+\\.java)` `(\\w+)`");
     private static final Pattern WORD = Pattern.compile("(\\w+)");
     private static final Path RULES = ROOT.resolve("charts/quorate/monitoring/rules.yaml");
     private static final Path METRICS = Path.of("src/test/resources/io/quorate/metrics.txt");
@@ -55,6 +56,13 @@ class DocsTest {
     void each_source_file_that_a_design_page_names_exists(String page) throws IOException {
         assertThat(found(SOURCE, Files.readString(ROOT.resolve(page)))).isNotEmpty()
                 .allSatisfy(file -> assertThat(Checkout.source(file)).exists());
+    }
+
+    @Test
+    void each_method_that_the_architecture_names_exists() throws IOException {
+        assertThat(METHOD.matcher(Files.readString(ROOT.resolve("docs/architecture.md"))).results()).isNotEmpty()
+                .allSatisfy(name -> assertThat(Checkout.source(name.group(1))).content()
+                        .containsPattern("\\n    \\w.* " + name.group(2) + "\\("));
     }
 
     @Test
