@@ -49,7 +49,7 @@ class AgentFaultsTest {
 
     /**
      * The {@code agent.hold} of the tests in which a killed agent must be back before its permits expire. That takes the kubelet about
-     * 10 s here, because three clusters share the CPUs.
+     * 10 s here, because three clusters share the CPUs. {@link AgentRestartTest} runs alone, with the default hold.
      */
     private static final Duration LONG_HOLD = Duration.ofSeconds(24);
 
@@ -132,22 +132,6 @@ class AgentFaultsTest {
         story.node(1).linkDown();
 
         story.awaitActiveByVotes(2);
-    }
-
-    /** The group may stay or fail over, depending on how soon the new kubelet restarts the agent and the guard. */
-    @Test
-    void a_group_has_one_instance_when_agent_guard_and_kubelet_die_together() {
-        story.begins();
-        story.awaitVotes();
-
-        story.node(1).killKubelet();
-        story.node(1).signal("KILL", "io.quorate.agent");
-        story.node(1).startKubelet();
-
-        var atFailure = story.writes().last();
-        story.until("all earlier votes have expired", () -> atFailure.until(story.writes().last()).toSeconds() > 20);
-        story.awaitVotes();
-        story.goesOn();
     }
 
     /** The failure occurs just as the node is cut off, when only its agent or guard can stop the instance. */
