@@ -31,6 +31,8 @@ record Arguments(Path dir, Ports ports, Credentials credentials, ControlPlane.Op
                 "--endpoint-reconciler-type=none", "--cert-dir=" + dir, "--service-cluster-ip-range=10.96.0.0/16",
                 "--token-auth-file=" + credentials.tokens(), "--authorization-mode=Node,RBAC",
                 "--allow-privileged=true",
+                // EventLog reads the events at the end of a run, which can take hours.
+                "--event-ttl=24h",
                 "--enable-admission-plugins=NodeRestriction", "--service-account-issuer=https://kubernetes.default.svc",
                 "--service-account-key-file=" + credentials.publicKey(),
                 "--service-account-signing-key-file=" + credentials.privateKey(),

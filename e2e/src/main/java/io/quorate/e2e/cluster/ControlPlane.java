@@ -272,6 +272,9 @@ public final class ControlPlane implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        if (apiServer != null && apiServer.alive()) {
+            EventLog.save(this);
+        }
         stop();
         if (client != null) {
             client.close();
@@ -335,7 +338,7 @@ public final class ControlPlane implements AutoCloseable {
         return clientFor(Credentials.client(kubeconfig));
     }
 
-    private static KubernetesClient clientFor(Config config) {
+    static KubernetesClient clientFor(Config config) {
         return new KubernetesClientBuilder().withConfig(config).withKubernetesSerialization(READER).build();
     }
 

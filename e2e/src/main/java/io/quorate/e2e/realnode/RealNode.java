@@ -1,7 +1,5 @@
 package io.quorate.e2e.realnode;
 
-import io.quorate.e2e.process.CommandFailed;
-
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.e2e.cluster.ControlPlane;
@@ -9,11 +7,13 @@ import io.quorate.e2e.cluster.NodeNetwork;
 import io.quorate.e2e.cluster.NodePrograms;
 import io.quorate.e2e.process.ChildProcess;
 import io.quorate.e2e.process.Command;
+import io.quorate.e2e.process.CommandFailed;
 import io.quorate.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -345,7 +345,27 @@ public final class RealNode implements AutoCloseable {
 
     /** Switches it off. The Node object and the disk stay. */
     @Override
-    public void close() { powerOff(); }
+    public void close() {
+        powerOff();
+        copyLogs(dir.resolve("log"));
+        copyLogs(dir.resolve("disk/var/log/pods"));
+    }
+
+    /** Copies logs to the control plane's log directory, which is all that a failed benchmark or demo keeps. */
+    private void copyLogs(Path source) {
+        if (!Files.exists(source)) {
+            return;
+        }
+        try (var paths = Files.walk(source)) {
+            for (var log : paths.filter(Files::isRegularFile).toList()) {
+                var copy = plane.dir().resolve("log").resolve(name()).resolve(source.relativize(log));
+                Files.createDirectories(copy.getParent());
+                Files.copy(log, copy, StandardCopyOption.REPLACE_EXISTING);
+            }
+        } catch (IOException | UncheckedIOException e) {
+            System.err.println("Cannot copy the logs of node " + name() + ": " + e);
+        }
+    }
 
     private void connect() {
         var inside = ProcessHandle.of(process.pid()).flatMap(boot -> boot.children().findFirst()).orElseThrow().pid();
