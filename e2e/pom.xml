@@ -82,7 +82,20 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>root</excludedGroups>
+              <excludedGroups>root | oldest-kubernetes</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>oldest-kubernetes</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <excludedGroups>!oldest-kubernetes</excludedGroups>
+              <skip>${basic.only}</skip>
+              <systemPropertyVariables>
+                <quorate.kubernetes>1.30</quorate.kubernetes>
+              </systemPropertyVariables>
             </configuration>
           </execution>
           <execution>

@@ -21,5 +21,8 @@ public final class Tags {
     /** Kills agents on real nodes. {@code e2e/pom.xml} runs these tests after all others, in a JVM of their own. */
     public static final String AGENT_FAULTS = "agent-faults";
 
+    /** {@code e2e/pom.xml} runs these tests in a JVM of their own, with {@code -Dquorate.kubernetes=1.30}. */
+    public static final String OLDEST_KUBERNETES = "oldest-kubernetes";
+
     private Tags() {}
 }
