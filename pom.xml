@@ -44,6 +44,12 @@
     <included.tags>(${default.tags}) | (${basic.tags}) | (${ci.tags}) | (${shard.tags})</included.tags>
     <!-- Skips the phases of e2e that have no test of the basic tier. -->
     <basic.only>true</basic.only>
+    <!-- False in the profiles strict and full. -->
+    <lenient>true</lenient>
+    <module.reports>${project.build.directory}/surefire-reports</module.reports>
+    <!-- A directory for each strict build, so that the reports of an earlier build cannot fail it. -->
+    <build.reports>${maven.multiModuleProjectDirectory}/target/test-reports/${maven.build.timestamp}</build.reports>
+    <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
     <!-- Widens the searches. -->
     <quorate.full>false</quorate.full>
     <!-- How far Java optimizes the tests while they run: in a few minutes more than this costs more than it gains. -->
@@ -341,13 +347,25 @@
       </properties>
     </profile>
     <profile>
-      <!-- Wider searches, and all tiers unless one of the profiles below selects some. Takes hours. -->
+      <!-- A missing prerequisite fails a test. The build continues after failed tests, and fails at the end. -->
+      <id>strict</id>
+      <properties>
+        <lenient>false</lenient>
+        <maven.test.failure.ignore>true</maven.test.failure.ignore>
+        <module.reports>${build.reports}/${project.artifactId}</module.reports>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Like strict, with wider searches, and all tiers unless one of the profiles below selects some. Takes hours. -->
       <id>full</id>
       <properties>
         <default.tags>any() | none()</default.tags>
         <basic.only>false</basic.only>
         <quorate.full>true</quorate.full>
         <compiled>4</compiled>
+        <lenient>false</lenient>
+        <maven.test.failure.ignore>true</maven.test.failure.ignore>
+        <module.reports>${build.reports}/${project.artifactId}</module.reports>
       </properties>
     </profile>
     <profile>
@@ -479,7 +497,9 @@
             <argLine>-XX:TieredStopAtLevel=${compiled} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
             <trimStackTrace>true</trimStackTrace>
             <groups>${included.tags}</groups>
+            <reportsDirectory>${module.reports}</reportsDirectory>
             <systemPropertyVariables>
+              <lenient>${lenient}</lenient>
               <quorate.full>${quorate.full}</quorate.full>
               <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/build/test-logging.properties</java.util.logging.config.file>
             </systemPropertyVariables>
@@ -608,6 +628,34 @@
             <goals>
               <goal>validate</goal>
             </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Listed here so that all its executions come before the check below. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>check-test-reports</id>
+            <phase>test</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${lenient}</skip>
+              <executable>${maven.multiModuleProjectDirectory}/build/check-test-reports</executable>
+              <arguments>
+                <argument>${build.reports}</argument>
+                <argument>${project.artifactId}</argument>
+                <!-- With a prefix, Maven converts the list to a string. -->
+                <argument>reactor=${session.projects}</argument>
+              </arguments>
+            </configuration>
           </execution>
         </executions>
       </plugin>

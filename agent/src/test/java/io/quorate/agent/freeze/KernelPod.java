@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** A process that writes to a file continuously, in a real cgroup. Needs root. */
@@ -40,9 +39,13 @@ public final class KernelPod implements TestPod {
     }
 
     /** Returns the v1 freezer hierarchy and the v2 hierarchy, each if it is mounted and writable. */
-    static Stream<Path> mounts() {
-        return USUAL_MOUNTS.stream().filter(m -> Files.exists(m.resolve("cgroup.procs")) && Files.isWritable(m)
-                && (Files.exists(m.resolve("cgroup.controllers")) || m.endsWith("freezer")));
+    static List<Path> mounts() {
+        var mounts = USUAL_MOUNTS.stream().filter(m -> Files.exists(m.resolve("cgroup.procs")) && Files.isWritable(m)
+                && (Files.exists(m.resolve("cgroup.controllers")) || m.endsWith("freezer"))).toList();
+        if (mounts.isEmpty()) {
+            throw new IllegalStateException("No cgroup freezer is writable: run this test as root on Linux");
+        }
+        return mounts;
     }
 
     @Override

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs {@link PodFreezerTest} with a real process, once for each cgroup version that this kernel has mounted. */
 @Tag(Tags.ROOT)
-@ParameterizedClass(allowZeroInvocations = true)
+@ParameterizedClass
 @MethodSource(KernelPod.MOUNTS)
 class PodFreezerKernelTest extends PodFreezerTest {
 

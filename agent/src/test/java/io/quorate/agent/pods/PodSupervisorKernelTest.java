@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs {@link PodSupervisorTest} with a real process, once for each cgroup version that this kernel has mounted. */
 @Tag(Tags.ROOT)
-@ParameterizedClass(allowZeroInvocations = true)
+@ParameterizedClass
 @MethodSource(KernelPod.MOUNTS)
 class PodSupervisorKernelTest extends PodSupervisorTest {
 

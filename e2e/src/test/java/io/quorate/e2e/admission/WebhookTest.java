@@ -2,7 +2,6 @@ package io.quorate.e2e.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -29,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /**
  * Tests the webhook that adds the scheduling gate on clusters without MutatingAdmissionPolicy. The test cluster
@@ -57,8 +57,8 @@ class WebhookTest {
             .toList();
 
     @Test
+    @DisabledIfSystemProperty(named = "quorate.kubernetes", matches = "1\\.3[0-5]", disabledReason = "MutatingAdmissionPolicy needs 1.36")
     void the_webhook_matches_the_policy_and_no_pod_is_created_ungated_while_switching_between_them(ControlPlane plane) {
-        assumeThat(Installation.webhookPort(plane)).as("the cluster supports MutatingAdmissionPolicy").isEmpty();
         // The default client would retry a rejected request for a minute.
         try (var client = Connection.to(Credentials.client(plane.kubeconfig("admin"))).build();
                 var probe = new GateProbe(client)) {

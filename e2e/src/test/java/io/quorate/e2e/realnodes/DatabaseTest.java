@@ -1,7 +1,6 @@
 package io.quorate.e2e.realnodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.e2e.bench.DatabaseCluster;
@@ -9,7 +8,6 @@ import io.quorate.e2e.bench.Failure;
 import io.quorate.e2e.binaries.Binaries;
 import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
-import io.quorate.e2e.process.Unmet;
 import io.quorate.e2e.realnode.OperatorImage;
 import io.quorate.sampling.Shard;
 import io.quorate.sampling.Tags;
@@ -38,11 +36,7 @@ class DatabaseTest {
     static void checkPrerequisites() {
         assumeTrue(Files.exists(OperatorImage.FILES),
                 "The image has not been built: run mvn -DskipTests -pl dist -am package");
-        try {
-            DatabaseCluster.check();
-        } catch (Unmet e) {
-            abort(e.getMessage());
-        }
+        DatabaseCluster.check();
     }
 
     @Test

@@ -1,14 +1,12 @@
 package io.quorate.e2e.realnodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.Story;
-import io.quorate.e2e.process.Unmet;
 import io.quorate.e2e.realnode.VirtualMachine;
 import io.quorate.e2e.realnode.VirtualNode;
 import java.nio.file.Path;
@@ -17,11 +15,13 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests the agent on a virtual machine with systemd, its cgroup driver and cgroup v2. The clock is an hour ahead and runs 1 % slow. */
+@EnabledIfSystemProperty(named = "qemu", matches = "true", disabledReason = "optional: -Dqemu runs it")
 @Isolated
 @OnRealNodes
 @Sharded
@@ -45,7 +45,7 @@ class VirtualMachineTest {
 
     @BeforeAll
     static void boot() {
-        var kernel = kernel();
+        var kernel = VirtualMachine.prepare();
         nodes = new NodesWithAgents(dir, "unused");
         // Each startup probe starts a JVM. Under emulation that takes longer than the probe's timeout, and occupies both CPUs.
         var plane = nodes.cluster.plane();
@@ -54,15 +54,6 @@ class VirtualMachineTest {
         plane.kubectl("-n", Cluster.INSTALLED, "rollout", "status", "daemonset/quorate-agent");
         machine = nodes.cluster.machine(kernel);
         machine.boot(dir.resolve("image.tar"));
-    }
-
-    private static VirtualMachine kernel() {
-        try {
-            return VirtualMachine.prepare();
-        } catch (Unmet e) {
-            System.out.println("SKIPPED: VirtualMachineTest: " + e.getMessage());
-            return abort(e.getMessage());
-        }
     }
 
     @AfterAll
