@@ -193,7 +193,7 @@
                 <!-- Java opens every library on the class path when it starts. -->
                 <manifestclasspath property="status.libraries" jarfile="${image}/quorate-status.jar">
                   <classpath>
-                    <fileset dir="${image}/lib" includes="quorate-cli-* quorate-crds-* jackson-core-* jackson-databind-* jackson-annotations-* kubernetes-client-api-* kubernetes-model-core-* kubernetes-model-common-*"/>
+                    <fileset dir="${image}/lib" includes="quorate-cli-* quorate-core-* quorate-crds-* jackson-core-* jackson-databind-* jackson-annotations-* kubernetes-client-api-* kubernetes-model-core-* kubernetes-model-common-*"/>
                   </classpath>
                 </manifestclasspath>
                 <jar destfile="${image}/quorate-status.jar">
