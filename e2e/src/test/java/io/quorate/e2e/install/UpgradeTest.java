@@ -17,6 +17,7 @@ import io.quorate.e2e.fixture.ReleasedOperator;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.kwok.KwokNode;
+import io.quorate.version.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,13 +38,14 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Upgrades the release without agents to this version with Helm while its groups run, and rolls it back. Local processes replace the
- * operator's pods. {@code AgentUpgradeTest} covers the release with agents.
+ * Upgrades a release to this version with Helm while its groups run, and rolls it back. Local processes replace the
+ * operator's pods. {@code AgentUpgradeTest} covers the agents.
  */
 @Sharded
 class UpgradeTest {
 
     private static final String CHART = Path.of("../charts/quorate").toAbsolutePath().toString();
+    private static final String IMAGE = "quorate/operator:" + Version.NUMBER;
     private static final Map<String, String> SETTINGS = Map.of("QUORATE_NODE_DOWN_AFTER", "12s",
             "QUORATE_KUBELET_MANAGERS", "kubelet,kwok");
     private static final List<String> STATIONARY = IntStream.range(0, 10).mapToObj(i -> "stays-" + i).toList();
@@ -60,8 +62,17 @@ class UpgradeTest {
 
     @Test
     @DisabledIfSystemProperty(named = "quorate.kubernetes", matches = "1\\.3[0-5]", disabledReason = "the release needs 1.36")
-    void groups_run_on_while_the_operator_is_upgraded_and_rolled_back(@TempDir Path dir) throws IOException {
-        var released = ReleasedOperator.of(ReleasedOperator.WITHOUT_AGENTS, dir);
+    void groups_run_on_during_an_upgrade_from_0_1_0_and_a_rollback(@TempDir Path dir) throws IOException {
+        runOnNewCluster(ReleasedOperator.of(ReleasedOperator.WITHOUT_AGENTS, dir), dir);
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = "quorate.kubernetes", matches = "1\\.3[0-5]", disabledReason = "nothing serves the gate's webhook")
+    void groups_run_on_during_an_upgrade_from_0_2_0_and_a_rollback(@TempDir Path dir) throws IOException {
+        runOnNewCluster(ReleasedOperator.of(ReleasedOperator.V0_2_0, dir), dir);
+    }
+
+    private void runOnNewCluster(ReleasedOperator released, Path dir) throws IOException {
         try (var started = ControlPlane.start(dir.resolve("plane"),
                 ControlPlane.Options.quick(Binaries.ready(System.out::println)))) {
             plane = started;
@@ -124,14 +135,14 @@ class UpgradeTest {
         var installed = installed();
         assertThatThrownBy(() -> plane.helm("upgrade", "quorate", CHART, "--namespace", Cluster.INSTALLED, "--timeout",
                 "5s")).hasMessageContaining(HelmHook.APPLY_CRDS);
-        assertThat(installed()).isEqualTo(installed).doesNotContain("notReadyFor");
+        assertThat(installed()).isEqualTo(installed).doesNotContain(IMAGE);
 
         HelmHook.helm(plane, HelmHook.APPLY_CRDS, () -> {
             HelmHook.applyCrds(plane);
             return "Succeeded";
         }, "upgrade", "quorate", CHART, "--namespace", Cluster.INSTALLED);
         AdmissionPolicies.awaitEnforced(plane.client());
-        assertThat(installed()).contains("notReadyFor");
+        assertThat(installed()).contains(IMAGE, "notReadyFor");
         assertThat(plane.kubectl("get", "serviceaccounts,clusterroles,clusterrolebindings", "-A"))
                 .doesNotContain(HelmHook.APPLY_CRDS);
     }

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Upgrades the released operator and agents with Helm while a group runs by their votes, and rolls them back. */
 @Isolated("a new agent must take over within seconds, which fails while another cluster boots")
 @OnRealNodes
-@Tag(Prebuild.RELEASED_IMAGE)
 @Sharded
 class AgentUpgradeTest {
 
@@ -43,12 +42,24 @@ class AgentUpgradeTest {
     private ControlPlane plane;
 
     @Test
-    void old_and_new_agents_vote_together_during_an_upgrade_and_after_a_rollback(
+    @Tag(Prebuild.RELEASED_IMAGE + ReleasedOperator.WITH_AGENTS)
+    void agents_of_0_1_0_vote_with_new_ones_during_an_upgrade_and_after_a_rollback(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) throws IOException {
+        upgradeAndRollBack(ReleasedOperator.WITH_AGENTS, dir);
+    }
+
+    @Test
+    @Tag(Prebuild.RELEASED_IMAGE + ReleasedOperator.V0_2_0)
+    void agents_of_0_2_0_vote_with_new_ones_during_an_upgrade_and_after_a_rollback(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) throws IOException {
+        upgradeAndRollBack(ReleasedOperator.V0_2_0, dir);
+    }
+
+    private void upgradeAndRollBack(String release, Path dir) throws IOException {
         assumeTrue(Files.exists(OperatorImage.FILES),
                 "The image has not been built: run mvn -DskipTests -pl dist -am package");
-        var oldChart = ReleasedOperator.chart(ReleasedOperator.WITH_AGENTS, dir);
-        var oldFiles = ReleasedOperator.imageFiles(ReleasedOperator.WITH_AGENTS);
+        var oldChart = ReleasedOperator.chart(release, dir);
+        var oldFiles = ReleasedOperator.imageFiles(release);
         try (var cluster = RealCluster.plain(dir.resolve("plane")); var service = new AgentsService(cluster)) {
             service.publishName();
             plane = cluster.plane();
@@ -95,7 +106,7 @@ class AgentUpgradeTest {
      * Waits until the released operator reports that the group can fail over. The group has no fencing method, so only the
      * agents' votes can make it ready to.
      *
-     * <p>That operator does not reconcile a running group when a missing agent syncs. If a new leader writes the status before
+     * <p>Version 0.1.0 does not reconcile a running group when a missing agent syncs. If a new leader writes the status before
      * the agents have found it, the status names them as missing for five minutes. A changed annotation triggers a
      * reconciliation.
      */
