@@ -135,13 +135,14 @@ public final class Observer {
         var forecast = optional.orElse(
                 () -> new NextPodReading(api, dryRuns, namespace, idle && failingWebhook.isEmpty()).read(own.makers(),
                         own.wanted()),
-                () -> new NextPodReading.Forecast(List.of(), NextPods.UNKNOWN, Optional.empty()));
+                () -> new NextPodReading.Forecast(own.wanted(), NextPods.UNKNOWN, Optional.empty()));
 
         var seen = new Seen(declared.uid(), unusedOwners(declared, record, own.observed()));
         var fences = fences(api, record, optional);
         var methods = api.fencingMethods();
         var rooms = new RoomReading(api, loads, api.liveReadsSince());
-        var seeker = optional.orElse(() -> rooms.of(declared, forecast.pods()), () -> rooms.of(declared, List.of()));
+        var seeker = optional.orElse(() -> rooms.of(declared, forecast.pods()),
+                () -> rooms.withoutVolumes(declared, forecast.pods()));
         var uids = Stream.concat(pods.stream().map(p -> p.getMetadata().getUid()),
                 record.instances().stream().map(Instance::podUid)).collect(Collectors.toSet());
         // A seal can come before a heartbeat is overdue. Only a read shows that the kubelet has not outlived the votes.
@@ -308,7 +309,7 @@ public final class Observer {
         var found = api.node(name);
         found.ifPresent(n -> seen.nodes.put(name, n));
         var record = record(api, name, seen);
-        var room = found.map(n -> optional.orElse(() -> seeker.on(n, record), () -> ObservedNode.Room.AMPLE))
+        var room = found.map(n -> optional.orElse(() -> seeker.on(n, record), () -> seeker.byReservations(n, record)))
                 .orElse(ObservedNode.Room.AMPLE);
         return Nodes.of(name, found, heartbeats, api.observedSince(), fences, methods, remediations.apply(name), record,
                 room);

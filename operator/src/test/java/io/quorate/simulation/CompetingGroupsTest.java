@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.quorate.api.v1alpha1.ResourceGroupSpec;
+import io.quorate.core.record.Claim;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CompetingGroupsTest {
 
@@ -34,5 +36,18 @@ class CompetingGroupsTest {
         assertThat(cluster.world.server.groups.get("db").getStatus().conditions())
                 .filteredOn(c -> c.getType().equals("ReadyToFailOver"))
                 .extracting(Condition::getStatus).containsExactly(ready);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"podsBound", "statefulSet", "createDryRun"})
+    void a_reservation_counts_although_a_read_keeps_failing(String read) {
+        start("big", Kubelet.CPUS, "n2", "n3", "n1");
+        start("db", 1, "n1", "n2", "n3");
+        cluster.failing = read::equals;
+
+        cluster.world.machines.get("n1").power(false);
+        cluster.advance(90);
+
+        assertThat(cluster.world.judge.record("db").held()).map(Claim::node).contains("n3");
     }
 }

@@ -26,6 +26,7 @@
 - {rule: the load of a node is reused only briefly, file: observe/capacity/NodeLoads.java, find: "liveReadsSince - last.readAt() < MAX_AGE.toNanos()", replace: "true"}
 - {rule: what other groups were allotted is not free, file: observe/capacity/RoomReading.java, find: "groups.forEach((group, allotted) -> bound.merge(group, allotted, PodRequests::larger));", replace: ""}
 - {rule: the group's own room is not in its way, file: observe/capacity/RoomReading.java, find: ".filter(a -> !a.groupUid().equals(declared.uid()))", replace: ""}
+- {rule: reservations count while a node's pods cannot be read, file: observe/capacity/RoomReading.java, find: "on(node, record, List::of)", replace: "ObservedNode.Room.AMPLE"}
 - {rule: whom the scheduler would evict takes no room, file: observe/capacity/RoomReading.java, find: "|| l.priority() >= priority)", replace: "|| true)"}
 - {rule: no other group is counted as evicted, file: observe/capacity/RoomReading.java, find: "!l.group().isEmpty() || l.priority()", replace: "l.priority()"}
 - {rule: silence is confirmed by a read, file: observe/heartbeat/Heartbeats.java, find: "Math.max(0, beat.readAt() - Math.max(sightedSince, beat.seenAt()))", replace: "nanoTime.getAsLong() - Math.max(sightedSince, beat.seenAt())"}

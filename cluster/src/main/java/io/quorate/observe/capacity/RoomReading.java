@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -50,11 +51,11 @@ public final class RoomReading {
         /** Pods below it would be evicted for the group's. */
         private final int priority;
 
-        private Seeker(Declaration declared, List<Pod> pods) {
+        private Seeker(Declaration declared, List<Pod> pods, List<PersistentVolumeClaim> claims) {
             this.declared = declared;
             this.pods = pods;
             pods.forEach(p -> asked.addAll(PodRequests.of(p).keySet()));
-            claims = claims(pods);
+            this.claims = claims;
             volumes = volumes(claims);
             priority = pods.stream().anyMatch(p -> "Never".equals(p.getSpec().getPreemptionPolicy()))
                     ? Integer.MIN_VALUE
@@ -69,6 +70,15 @@ public final class RoomReading {
 
         /** What the node has for it. */
         public ObservedNode.Room on(Node node, Optional<NodeRecord> record) {
+            return on(node, record, () -> loads.of(node.getMetadata().getName(), liveReadsSince));
+        }
+
+        /** Like {@link #on}, for a node whose pods cannot be read. */
+        public ObservedNode.Room byReservations(Node node, Optional<NodeRecord> record) {
+            return on(node, record, List::of);
+        }
+
+        private ObservedNode.Room on(Node node, Optional<NodeRecord> record, Supplier<List<NodeLoads.Load>> load) {
             var barriers = Stream.concat(Barriers.of(node, pods, volumes).stream(), Barriers.promised(node, claims))
                     .toList();
             var taints = Barriers.taints(node, pods);
@@ -77,7 +87,7 @@ public final class RoomReading {
                 return new ObservedNode.Room(Map.of(), 0, barriers, taints, softTaints);
             }
             var all = PodRequests.thousandths(node.getStatus() == null ? null : node.getStatus().getAllocatable());
-            var used = used(node.getMetadata().getName(), record);
+            var used = used(load.get(), record);
             var free = new TreeMap<String, Long>();
             asked.forEach(what -> free.put(what,
                     Math.max(0, all.getOrDefault(what, 0L) - used.getOrDefault(what, 0L))));
@@ -85,13 +95,13 @@ public final class RoomReading {
         }
 
         /** What everybody else counts on there: groups what was allotted to them, or what their pods ask if more. */
-        private Map<String, Long> used(String node, Optional<NodeRecord> record) {
+        private Map<String, Long> used(List<NodeLoads.Load> load, Optional<NodeRecord> record) {
             var groups = new HashMap<String, Map<String, Long>>();
             record.map(NodeRecord::allocations).orElse(List.of()).stream()
                     .filter(a -> !a.groupUid().equals(declared.uid()))
                     .forEach(a -> groups.put(a.group(), a.requests()));
             var bound = new HashMap<String, Map<String, Long>>();
-            loads.of(node, liveReadsSince).stream().filter(l -> !l.group().equals(declared.key()))
+            load.stream().filter(l -> !l.group().equals(declared.key()))
                     .filter(l -> !l.group().isEmpty() || l.priority() >= priority)
                     .forEach(l -> bound.merge(l.group(), l.requests(), PodRequests::together));
             groups.forEach((group, allotted) -> bound.merge(group, allotted, PodRequests::larger));
@@ -101,7 +111,12 @@ public final class RoomReading {
 
     /** @param pods the pods that the group would run next; see {@link NextPodReading} */
     public Seeker of(Declaration declared, List<Pod> pods) {
-        return new Seeker(declared, pods);
+        return new Seeker(declared, pods, claims(pods));
+    }
+
+    /** Like {@link #of}, for pods whose volumes cannot be read. */
+    public Seeker withoutVolumes(Declaration declared, List<Pod> pods) {
+        return new Seeker(declared, pods, List.of());
     }
 
     private static int load(Map<String, Long> all, Map<String, Long> used) {

@@ -29,6 +29,11 @@ import org.junit.jupiter.api.Test;
 class RoomReadingTest {
 
     private static final String PODS = "/api/v1/pods?fieldSelector=spec.nodeName%3Dw1&resourceVersion=0";
+    private static final Node NODE = Manifests.read("""
+            metadata: {name: w1}
+            spec: {}
+            status: {allocatable: {cpu: 8, memory: 16Gi}}
+            """, Node.class);
 
     KubernetesClient client;
     KubernetesMockServer server;
@@ -145,23 +150,27 @@ class RoomReadingTest {
                         + " shop annotate pvc later volume.kubernetes.io/selected-node-");
     }
 
-    private Room room(List<Allocation> allocations) {
+    @Test
+    void reservations_count_without_any_request() {
+        assertThat(seeker().byReservations(NODE, record(List.of(allotted("shop/a", "uid-a", 1000)))).free())
+                .containsEntry("cpu", 7000L);
+        assertThat(server.getRequestCount()).isZero();
+    }
+
+    private Room room(List<Allocation> allocations) { return seeker().on(NODE, record(allocations)); }
+
+    private RoomReading.Seeker seeker() {
         var group = Manifests.read("""
                 metadata: {namespace: shop, name: db, uid: uid-db}
                 spec: {nodes: [w1, w2, w3], failover: {policy: %s}}
                 """.formatted(policy), ResourceGroup.class);
-        var node = Manifests.read("""
-                metadata: {name: w1}
-                spec: {}
-                status: {allocatable: {cpu: 8, memory: 16Gi}}
-                """, Node.class);
-        var record = new NodeRecord("w1", "uid-w1", NodeRecord.Recovery.UP, "b1", "", "", Instant.EPOCH, List.of(),
-                List.of(), allocations);
         var api = new KubernetesApi(client, "quorate-system");
-        return new RoomReading(api, new NodeLoads(api, () -> 0), 0)
-                .of(Declarations.of(group), List.of(own)).on(
-                        node,
-                        Optional.of(record));
+        return new RoomReading(api, new NodeLoads(api, () -> 0), 0).of(Declarations.of(group), List.of(own));
+    }
+
+    private static Optional<NodeRecord> record(List<Allocation> allocations) {
+        return Optional.of(new NodeRecord("w1", "uid-w1", NodeRecord.Recovery.UP, "b1", "", "", Instant.EPOCH,
+                List.of(), List.of(), allocations));
     }
 
     private void bound(Pod... pods) { there(PODS, new PodListBuilder().withItems(pods).build()); }
