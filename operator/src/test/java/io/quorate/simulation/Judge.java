@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Decision;
 import io.quorate.core.record.GroupRecord;
@@ -16,7 +17,9 @@ import io.quorate.record.NodeRecords;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -66,6 +69,7 @@ final class Judge {
         world.machines.keySet().stream().filter(n -> !world.ready(n)).forEach(n -> notReadyAt.put(n, world.millis));
         world.selfFencing.update();
         world.pools.observe();
+        world.server.groups.forEach(this::observeFirstOwners);
         var one = new HashMap<String, Machine.Container>();
         var where = new HashMap<String, String>();
         world.everywhere().forEach(m -> m.running(world.millis).forEach(c -> {
@@ -94,6 +98,14 @@ final class Judge {
                 ran.put(opened.get(c.uid), m.node);
             }
         }));
+    }
+
+    /** While a group with {@code spec.owners} has no record, the owners in its status are the committed list. */
+    private void observeFirstOwners(String name, ResourceGroup group) {
+        if (group.getSpec().owners() != null && !world.server.maps.containsKey(GroupRecords.name(name))) {
+            Optional.ofNullable(group.getStatus()).map(ResourceGroupStatus::owners).orElse(List.of())
+                    .forEach(owner -> listed(name).add(owner.node()));
+        }
     }
 
     /** Whether nobody can know of it any more: the record was lost, its finalizer taken off, and its object is gone. */
