@@ -35,7 +35,7 @@
 - {rule: a read is replaced only if its error persists, file: reconcile/Reconciliation.java, find: "new OptionalReads(tracked.failures.isPersistent())", replace: "new OptionalReads(true)"}
 - {rule: an error that was worked around is retried, file: reconcile/Reconciliation.java, find: "throw error.get();", replace: ""}
 - {rule: a status with an error is not postponed, file: reconcile/Reconciliation.java, find: "failed ||", replace: ""}
-- {rule: a change of readiness is not postponed, file: reconcile/Reconciliation.java, find: "|| current.isReady() != current.observation().group().holds("Ready")", replace: ""}
+- {rule: a change of readiness is not postponed, file: reconcile/Reconciliation.java, find: "|| current.isReady() != current.observation().group().holds(\"Ready\")", replace: ""}
 - {rule: a postponed status requeues the group, file: reconcile/Reconciliation.java, find: "statusDelay, deletion", replace: "deletion"}
 - {rule: a conflict on the status is retried, file: reconcile/Reconciliation.java, find: "if (e.overtaken()) { return UNFINISHED;", replace: "if (e.overtaken()) { return done(Optional.empty());"}
 - {rule: a group that keeps failing says so, file: reconcile/Reconciliation.java, find: "_ -> !reported", replace: "_ -> false"}
