@@ -163,11 +163,9 @@ public final class AgentRegistry implements Agents {
         var report = request.toReport(node, latest.now());
         var previous = Optional.ofNullable(reportsByNode.put(node, report));
         if (previous.filter(before -> AssignmentDelivery.yieldSameAssignments(before, report)).isEmpty()) {
-            groupsOf(node).forEach(this::publish);
+            groupsByNode.getOrDefault(node, Set.of()).forEach(this::publish);
         }
-        // The agent's availability also concerns the groups for which it has no assignment yet.
-        var uids = Stream.concat(request.groups().stream().map(SyncRequest.GroupState::uid), groupsOf(node).stream())
-                .distinct().toList();
+        var uids = groupsOf(node);
         for (var uid : uids) {
             var group = reports(uid, latest);
             var next = votes(uid).afterReport(group, node, previous);
@@ -216,7 +214,12 @@ public final class AgentRegistry implements Agents {
                 AssignmentPlanner.recordedVoters(group.record()).map(Member::node));
     }
 
-    private Set<String> groupsOf(String node) { return groupsByNode.getOrDefault(node, Set.of()); }
+    /** An agent may not know a group of its node yet, or still vote in one whose record no longer names the node. */
+    private Set<String> groupsOf(String node) {
+        var uids = new HashSet<>(groupsByNode.getOrDefault(node, Set.of()));
+        Optional.ofNullable(reportsByNode.get(node)).ifPresent(report -> uids.addAll(report.groups().keySet()));
+        return uids;
+    }
 
     private GroupVotes votes(String uid) { return votesByGroup.getOrDefault(uid, GroupVotes.NONE); }
 

@@ -269,6 +269,15 @@ class AgentRegistryTest {
     }
 
     @Test
+    void former_owner_that_still_votes_syncs_every_second_during_a_suspected_partition() {
+        reconcile(AssignmentPlannerTest.RUNNING.replace("w3]}", "w4]}"));
+        sync(3, List.of(voterState(false, 0)));
+        sync(1, List.of(partitionedHolderState()));
+
+        assertThat(registry.pollTimeout("w3", Duration.ofSeconds(20))).hasSeconds(1);
+    }
+
+    @Test
     void reading_starts_no_timer_and_consumes_no_trigger() {
         var withVotes = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
         read(withVotes);
