@@ -6,12 +6,27 @@ import io.quorate.core.Given;
 import io.quorate.core.GivenReports;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerConnectivityTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    /** Otherwise the first report of the next epoch would withdraw that epoch's votes too. */
+    @Test
+    void withdrawal_resets_the_time_without_a_lease() {
+        var peers = GivenReports.ofRunningGroup("""
+                - {ago: 41s, from: n2, vote: free}
+                - {ago: 40s, from: n1, lease: false}
+                - {ago: 1s, from: n2, vote: free}
+                - {ago: 0s, from: n1, lease: false}
+                """).votes().peers();
+
+        assertThat(peers.backoff()).isPresent();
+        assertThat(peers.leaselessSince()).isEmpty();
+    }
 
     /** The previous epoch's votes were withdrawn for a minute. */
     @ParameterizedTest
