@@ -3,14 +3,19 @@ package io.quorate.e2e.bench;
 import io.quorate.api.v1alpha1.FenceAttempt;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.core.step.Change;
 import io.quorate.e2e.narrate.Check;
 import io.quorate.e2e.narrate.Table;
 import io.quorate.e2e.narrate.Timeline;
 import io.quorate.e2e.process.Parallel;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Measures the failover of many groups that lose the same node, beside the replacement of as many deleted pods without Quorate. */
 record LossCost(BenchCluster cluster, Check check, Timeline timeline) {
@@ -57,8 +62,28 @@ record LossCost(BenchCluster cluster, Check check, Timeline timeline) {
                     "All were ready %.1f s after %s. Kubernetes replaced as many deleted pods in %.1f s: %.1f times as long."
                             .formatted(seconds, proof, plain, seconds / plain),
                     "For one of the groups, " + cluster.groups().phases("g0000") + ".",
-                    BenchCluster.perGroup(requests, groups));
+                    proofWaits(), BenchCluster.perGroup(requests, groups));
         }
+    }
+
+    private String proofWaits() {
+        var proven = firstEvents(Change.Evidence);
+        // A release that already has its proof is followed by no separate event.
+        var seconds = firstEvents(Change.Released).entrySet().stream()
+                .map(e -> Duration.between(e.getValue(), proven.getOrDefault(e.getKey(), e.getValue())).toSeconds())
+                .sorted().toList();
+        return "From its release to the proof of its stop, the median group waited %d s, and the slowest %d s."
+                .formatted(seconds.get(seconds.size() / 2), seconds.getLast());
+    }
+
+    /** Returns when each group first reported the change, in whole seconds. */
+    private Map<String, Instant> firstEvents(Change change) {
+        return cluster.client().v1().events().inNamespace(BenchCluster.NAMESPACE).withField("reason", change.name())
+                .list().getItems()
+                .stream()
+                .collect(Collectors.toMap(e -> e.getInvolvedObject().getName(),
+                        e -> Instant.parse(e.getFirstTimestamp()),
+                        BinaryOperator.minBy(Instant::compareTo)));
     }
 
     /** Returns the seconds from the first deletion until all pods of as many plain StatefulSets have been replaced and are ready. */
