@@ -50,7 +50,6 @@ import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -135,7 +134,7 @@ public final class QuorateOperator implements AutoCloseable {
                 new BrakeReading(settings.fenceShare(), eventSources::nodes)), fencing, events, clock,
                 settings.namespace(), eventSources::cache);
         loop = new GroupLoop(reads, observer, new Actor(api, groupRecords, nodeRecords, namespace, clock, said),
-                reporter, events, fences, agents, heartbeats, new Semaphore(LOOKS, true));
+                reporter, events, fences, agents, heartbeats, LOOKS);
         var reconciler = new GroupReconciler(loop, eventSources, api::release);
         operator.register(fences);
         operator.register(new FencingMethodReconciler(api, fencing, events, clock, settings.namespace(),

@@ -13,7 +13,6 @@ import io.quorate.report.Reporter;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,14 +28,17 @@ public final class GroupLoop {
     final NodeFenceReconciler fences;
     final Optional<AgentRegistry> agents;
     final Heartbeats heartbeats;
-    final Semaphore permits;
+    final LivePassPermits permits;
     final StatusWriteLimiter statusWrites;
     private final Events events;
     private final Map<String, TrackedGroup> groups = new ConcurrentHashMap<>();
 
-    /** @param heartbeats also provides the operator's monotonic clock */
+    /**
+     * @param heartbeats also provides the operator's monotonic clock
+     * @param livePasses how many groups may begin a live pass at a time
+     */
     public GroupLoop(SharedReads reads, Observer observer, Actor actor, Reporter reporter, Events events,
-            NodeFenceReconciler fences, Optional<AgentRegistry> agents, Heartbeats heartbeats, Semaphore permits) {
+            NodeFenceReconciler fences, Optional<AgentRegistry> agents, Heartbeats heartbeats, int livePasses) {
         this.reads = reads;
         this.observer = observer;
         this.actor = actor;
@@ -45,7 +47,7 @@ public final class GroupLoop {
         this.fences = fences;
         this.agents = agents;
         this.heartbeats = heartbeats;
-        this.permits = permits;
+        permits = new LivePassPermits(livePasses);
         statusWrites = new StatusWriteLimiter(heartbeats::asking);
     }
 

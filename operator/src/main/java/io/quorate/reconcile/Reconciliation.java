@@ -118,7 +118,7 @@ public final class Reconciliation {
     private Optional<Evaluation> planIdleGroup() {
         var due = tracked.dueRequeue();
         // The check for a stalled watch gives way to groups that have work to do.
-        if (due.equals(Optional.of(Requeue.WAITING)) && !loop.permits.hasQueuedThreads()) {
+        if (due.equals(Optional.of(Requeue.WAITING)) && !loop.permits.hasQueue()) {
             acquirePermit();
             tracked.cache.beginLive();
             return planLive();
@@ -180,7 +180,7 @@ public final class Reconciliation {
 
     /** Called at most once, because a live pass lasts until the reconciliation's last plan. */
     private void acquirePermit() {
-        loop.permits.acquireUninterruptibly();
+        loop.permits.acquire(tracked.sinceLastStep().isPresent());
         holdsPermit = true;
     }
 
@@ -238,6 +238,9 @@ public final class Reconciliation {
         if (error.isPresent()) {
             throw error.get();
         }
+        if (current.isReady() && done.outcome() == Outcome.SETTLED) {
+            tracked.onReady();
+        }
         return done;
     }
 
@@ -246,7 +249,7 @@ public final class Reconciliation {
         var unseenOwner = state.declared().nodes().stream().anyMatch(node -> state.standing(node).unseen());
         return new StatusTiming(failed || current.isReady() != current.observation().group().holds("Ready"),
                 Optional.of(loop.heartbeats.sighted()).filter(_ -> unseenOwner),
-                tracked.sinceLastStep().filter(_ -> !current.isReady()), loop.permits.hasQueuedThreads(),
+                tracked.sinceLastStep().filter(_ -> !current.isReady()), loop.permits.hasQueue(),
                 current.isCached());
     }
 

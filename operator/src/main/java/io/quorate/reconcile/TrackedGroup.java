@@ -50,5 +50,10 @@ final class TrackedGroup {
 
     void onStepApplied() { lastStepAt = Optional.of(nanoTime.getAsLong()); }
 
-    Optional<Duration> sinceLastStep() { return lastStepAt.map(time -> Duration.ofNanos(nanoTime.getAsLong() - time)); }
+    void onReady() { lastStepAt = Optional.empty(); }
+
+    /** Returns empty if no step was applied since the group was last ready. */
+    Optional<Duration> sinceLastStep() {
+        return lastStepAt.map(time -> Duration.ofNanos(nanoTime.getAsLong() - time));
+    }
 }

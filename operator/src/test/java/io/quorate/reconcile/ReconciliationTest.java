@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.quorate.act.Actor;
 import io.quorate.act.FenceActor;
+import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
@@ -42,6 +45,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.AbstractQueuedSynchronizer;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,7 +66,6 @@ class ReconciliationTest {
     private final AtomicLong nanoTime = new AtomicLong();
     private final Heartbeats heartbeats = new Heartbeats(nanoTime::get, DOWN_AFTER, Duration.ZERO);
     private final FakeInformerCache informers = new FakeInformerCache();
-    private final Semaphore permits = new Semaphore(1);
     private boolean relocated;
     private GroupLoop loop;
     /** The HTTP status with which each method of the API fails. */
@@ -87,7 +91,7 @@ class ReconciliationTest {
                 () -> informers);
         loop = new GroupLoop(reads, observer,
                 new Actor(api, groupRecords, nodeRecords, "quorate-system", clock, Agents.NONE),
-                new Reporter(api, clock, events), events, fences, Optional.empty(), heartbeats, permits);
+                new Reporter(api, clock, events), events, fences, Optional.empty(), heartbeats, 1);
         client.resource(group()).create();
         client.resource("""
                 apiVersion: v1
@@ -115,6 +119,11 @@ class ReconciliationTest {
                 (_, method, arguments) -> {
                     if (errors.containsKey(method.getName())) {
                         throw new ApiException(errors.get(method.getName()), false, "injected error", null);
+                    }
+                    if (method.getName().equals("createDryRun")) {
+                        // The mock server has no admission.
+                        return ((Pod) arguments[0]).edit().editSpec().addNewSchedulingGate(Names.GATE).endSpec()
+                                .build();
                     }
                     try {
                         return method.invoke(real, arguments);
@@ -173,8 +182,8 @@ class ReconciliationTest {
 
     /** When a hundred groups lose their node, the first ones must finish their failover while the last ones still wait. */
     @Test
-    void only_a_new_live_pass_waits_for_a_permit() throws InterruptedException {
-        permits.acquire();
+    void only_a_new_live_pass_waits_for_a_permit() {
+        loop.permits.acquire(false);
         assertThat(isCachedPass()).isTrue();
         pod("db-0");
         informers.sync(client);
@@ -185,16 +194,68 @@ class ReconciliationTest {
         informers.sync(client);
 
         var newPass = CompletableFuture.supplyAsync(this::isCachedPass);
-        Awaitility.await().until(permits::hasQueuedThreads);
-        permits.release();
+        Awaitility.await().until(loop.permits::hasQueue);
+        loop.permits.release();
 
         assertThat(newPass.join()).isFalse();
-        assertThat(permits.availablePermits()).as("the permit is released").isEqualTo(1);
+        assertThat(CompletableFuture.runAsync(() -> loop.permits.acquire(false))).as("the permit is released")
+                .succeedsWithin(Duration.ofSeconds(30));
+    }
+
+    /** For example, the group has asked for a seal, and its live pass expired before the agents reported the seal. */
+    @Test
+    void a_group_that_is_under_way_does_not_queue_behind_all_idle_groups() throws InterruptedException {
+        advanceSeconds(13);
+        reconcile();
+
+        assertThat(overtakesAnIdleGroup()).isTrue();
     }
 
     @Test
-    void a_pass_that_expires_between_two_steps_is_renewed_without_a_permit() throws InterruptedException {
-        permits.acquire();
+    void a_group_that_has_become_ready_queues_like_other_idle_groups() throws InterruptedException {
+        heartbeats.contact(nanoTime.get(), 0);
+        heartbeats.told(Manifests.read(
+                "{metadata: {name: w1, resourceVersion: '1'}, spec: {renewTime: '2026-01-01T00:00:00.000000Z'}}",
+                Lease.class));
+        pod("db-0");
+        informers.sync(client);
+        reconcile();
+        assertThat(stored().holds("Ready")).as(() -> plan().plan().report().conditions().toString()).isTrue();
+
+        assertThat(overtakesAnIdleGroup()).isFalse();
+    }
+
+    /** Makes the group queue for a live pass after two idle groups, and hands out two permits. */
+    private boolean overtakesAnIdleGroup() throws InterruptedException {
+        advanceSeconds(3);
+        pod("db-1");
+        informers.sync(client);
+        loop.permits.acquire(false);
+        var idle = List.of(queueIdleGroup(), queueIdleGroup());
+        var pass = queue(this::plan);
+        loop.permits.release();
+        loop.permits.release();
+        Awaitility.await().forever().until(() -> !pass.isAlive() || !idle.getLast().isAlive());
+        var overtook = idle.getLast().isAlive();
+        loop.permits.release();
+        pass.join();
+        return overtook;
+    }
+
+    private Thread queueIdleGroup() { return queue(() -> loop.permits.acquire(false)); }
+
+    /** Starts a thread, and returns once it is waiting for a permit. */
+    private static Thread queue(Runnable work) {
+        var thread = Thread.startVirtualThread(work);
+        Awaitility.await().forever()
+                .until(() -> LockSupport.getBlocker(thread) instanceof AbstractQueuedSynchronizer blocker
+                        && Semaphore.class.equals(blocker.getClass().getEnclosingClass()));
+        return thread;
+    }
+
+    @Test
+    void a_pass_that_expires_between_two_steps_is_renewed_without_a_permit() {
+        loop.permits.acquire(false);
         pod("db-0");
         informers.sync(client);
 
@@ -245,7 +306,7 @@ class ReconciliationTest {
                 kind: Pod
                 metadata: {namespace: shop, name: %s, labels: {quorate.io/group: db}}
                 spec: {nodeName: w1, containers: [{name: db}]}
-                status: {phase: Running}
+                status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
                 """.formatted(name)).create();
     }
 
@@ -409,7 +470,6 @@ class ReconciliationTest {
         errors.putAll(Map.of("create", 500, "update", 500));
         for (var i = 0; i < 3; i++) {
             failToReconcile();
-            assertThat(permits.availablePermits()).isEqualTo(1);
         }
         assertThat(reasons()).isEmpty();
 
@@ -466,14 +526,13 @@ class ReconciliationTest {
     @Test
     void a_waiting_group_skips_its_live_pass_while_other_groups_queue_for_theirs() throws InterruptedException {
         suspend();
-        permits.acquire();
-        var queued = Thread.startVirtualThread(permits::acquireUninterruptibly);
-        Awaitility.await().until(permits::hasQueuedThreads);
+        loop.permits.acquire(false);
+        var queued = queueIdleGroup();
         advanceSeconds(40);
 
         assertThat(isCachedPass()).isTrue();
 
-        permits.release();
+        loop.permits.release();
         queued.join();
     }
 }

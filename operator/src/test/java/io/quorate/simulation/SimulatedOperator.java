@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 
 /**
  * One operator process, made of the product's classes, from its start until it is killed. This class takes the place of the operator SDK:
@@ -104,7 +103,7 @@ final class SimulatedOperator {
                 new FenceActor(connection, World.SYSTEM, heartbeats::silent), events, clock, World.SYSTEM,
                 () -> informers);
         loop = new GroupLoop(reads, observer, actor, reporter, events, fences, book, heartbeats,
-                new Semaphore(Integer.MAX_VALUE));
+                Integer.MAX_VALUE);
     }
 
     private SharedReads reads() { return reads; }

@@ -42,3 +42,5 @@
 - {rule: a success ends the series of failures, file: reconcile/Reconciliation.java, find: "tracked.failures.onSuccess();", replace: ""}
 - {rule: an urgent status is due at once, file: reconcile/StatusTiming.java, find: "if (urgent)", replace: "if (false)"}
 - {rule: a cached plan needs the record of a group that has an epoch, file: reconcile/Reconciliation.java, find: "&& !lacksRecord", replace: ""}
+- {rule: a group that is under way overtakes idle groups, file: reconcile/Reconciliation.java, find: "tracked.sinceLastStep().isPresent()", replace: "false"}
+- {rule: a group that is ready is no longer under way, file: reconcile/Reconciliation.java, find: "tracked.onReady();", replace: ""}
