@@ -354,6 +354,7 @@ class ReconciliationTest {
         group.delete();
         informers.sync(client);
         reconcile();
+        informers.sync(client);
 
         assertThat(plan()).returns(true, d -> d.plan().released())
                 .returns(false, Evaluation::isCached);
@@ -374,13 +375,16 @@ class ReconciliationTest {
 
     @Test
     void a_group_whose_record_is_missing_from_the_cache_is_read_live() {
-        var selecting = Manifests.read("{spec: {owners: {count: 3, selector: {}}}}", ResourceGroup.class);
-        client.resource(group()).edit(g -> {
-            g.setSpec(selecting.getSpec());
-            return g;
-        });
+        client.resource(group()).delete();
+        client.resource(
+                Manifests.read("{metadata: {namespace: shop, name: db}, spec: {owners: {count: 3, selector: {}}}}",
+                        ResourceGroup.class))
+                .create();
         setStatus("{epoch: 1}");
-        client.configMaps().inNamespace("shop").delete();
+        pod("db-0");
+        var record = client.configMaps().inNamespace("shop").withName(GroupRecords.name("db"));
+        record.edit(map -> map.edit().editMetadata().withFinalizers(List.of()).endMetadata().build());
+        record.delete();
         informers.sync(client);
 
         assertThat(plan().isCached()).isFalse();
