@@ -13,7 +13,7 @@
 - {rule: a group that is being deleted is not said to be suspended, file: core/report/Conditions.java, find: "return Suspended.no(Reason.Deleting, DELETING);", replace: ""}
 - {rule: ready to fail over means a vote to spare, file: core/report/ReadyToFailOver.java, find: "!Quorum.without(s.state(), s.list(), n).yes()", replace: "false"}
 - {rule: ready to fail over means that somebody can follow, file: core/report/ReadyToFailOver.java, find: "StartBlockers.afterwards(then)", replace: "Optional.<Refusal>empty()"}
-- {rule: ready to fail over means that the stop can be proven, file: core/report/ReadyToFailOver.java, find: "return proof(node.name(), StopOutlook.ifLost(s, node).routes()).map(", replace: "return Optional.of(\"\").map("}
+- {rule: ready to fail over means that the stop can be proven, file: core/report/ReadyToFailOver.java, find: "!outlook.needsPerson()", replace: "true"}
 - {rule: a node that was down is not reported healthy after a restart, file: core/report/Report.java, find: "|| s.stillDown(instance.node())", replace: ""}
 - {rule: a group waits for the fence of the boot that is there, file: core/report/Report.java, find: ".filter(n -> n.machine().bootId().equals(f.machine().bootId()))", replace: ""}
 - {rule: who is to leave in time looks for a place, file: core/report/RequeueAfter.java, find: "|| ClaimReview.urgent(s)", replace: ""}
@@ -30,13 +30,13 @@
 - {rule: who stays for a relocation looks again at its end, file: core/report/RequeueAfter.java, find: "Relocations.ruling(s.state()).ifPresent(r -> again.at(r.until()));", replace: ""}
 - {rule: a fence is not given up while a group says that it waits, file: core/report/RequeueAfter.java, find: "return !report.fences().isEmpty() ||", replace: "return"}
 - {rule: who waits looks though nothing wakes it, file: core/report/RequeueAfter.java, find: "&& (report.condition(ConditionType.Ready).answer() != Report.Answer.TRUE || report.condition(ConditionType.Active).answer() != Report.Answer.TRUE)", replace: "&& false"}
-- {rule: an expression that cannot be evaluated is told, file: core/report/StalledCondition.java, find: ".or(() -> expression(s))", replace: ""}
+- {rule: an expression that cannot be evaluated is told, file: core/report/StalledCondition.java, find: "s.state().surroundings().wrong()", replace: "Optional.<String>empty()"}
 - {rule: who waits for a resource that was taken out is told so, file: core/report/StalledCondition.java, find: ".or(() -> unnamed(s))", replace: ""}
-- {rule: a group that is not to run asks nobody to mend it, file: core/report/StalledCondition.java, find: "if (s.declared().run() != Declaration.Run.ALWAYS) { return Optional.empty(); } var there", replace: "var there"}
+- {rule: a group that is not to run asks nobody to mend it, file: core/report/StalledCondition.java, find: "s.isManaged() ?", replace: "s.quorum().yes() ?"}
 - {rule: a person is asked once no owner takes the pod, file: core/report/StalledCondition.java, find: "|| tried && t.stays(s).isPresent()", replace: ""}
 - {rule: nobody is asked for room that is missing, file: core/report/StalledCondition.java, find: "|| tried && t.stays(s).isPresent()", replace: "|| true"}
 - {rule: a list that is not taken over is put right before the group can move, file: core/report/StalledCondition.java, find: "Failover.due(s, n).isEmpty()", replace: "!s.lost(n.name())"}
 - {rule: of what is deleted already nothing is left to choose, file: core/report/StalledCondition.java, find: "if (s.contradictory() && several(s)) {", replace: "if (s.contradictory()) {"}
 - {rule: who waits for a lost node and could start nowhere asks for a person, file: core/report/StalledCondition.java, find: ".or(() -> lost(s))", replace: ""}
 - {rule: nobody is asked for a place that others will make, file: core/report/StalledCondition.java, find: "|| !endsByItself(s)", replace: ""}
-- {rule: who may run nowhere until somebody changes something asks for a person, file: core/report/StalledCondition.java, find: ".or(() -> unplaced(s))", replace: ""}
+- {rule: who may run nowhere until somebody changes something asks for a person, file: core/report/StalledCondition.java, find: ".or(() -> unplaced(s, hosts))", replace: ""}

@@ -52,8 +52,7 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
     /** Returns what prevents a failover whichever owner would be next. */
     private static Optional<Condition> groupObstacle(Situation s, String active) {
         if (s.declared().run() != Declaration.Run.ALWAYS) {
-            return Optional.of(TYPE.no(
-                    s.declared().run() == Declaration.Run.PAUSED ? Reason.Paused : Reason.Stopped,
+            return Optional.of(TYPE.no(s.declared().run() == Declaration.Run.PAUSED ? Reason.Paused : Reason.Stopped,
                     "The group does not fail over because spec.run is not Always."));
         }
         var pending = OwnerChange.refusal(s);
@@ -86,15 +85,15 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
                     "If " + node.name() + " failed, the API server would reject the replacement pod: "
                             + refusing.get());
         }
-        return proof(node.name(), StopOutlook.ifLost(s, node).routes()).map(p -> promise(s, then, node, p))
-                .or(() -> awaitsAgent(s)
-                        ? Optional.of(TYPE.unknown(Reason.Starting,
-                                "The agent on " + node.name()
-                                        + " has not reported yet whether it can self-fence the group's pods."))
-                        : Optional.empty())
-                .orElseGet(() -> TYPE.no(Reason.NoFencing, "If " + node.name()
-                        + " failed, an administrator would have to confirm that it is powered off. "
-                        + remedy(node.fencer()) + votes(s, node)));
+        var outlook = StopOutlook.ifLost(s, node);
+        if (!outlook.needsPerson()) {
+            return promise(s, then, node, proof(node.name(), outlook.routes()));
+        }
+        return awaitsAgent(s)
+                ? TYPE.unknown(Reason.Starting, "The agent on " + node.name()
+                        + " has not reported yet whether it can self-fence the group's pods.")
+                : TYPE.no(Reason.NoFencing, "If " + node.name() + " failed, an administrator would have to confirm"
+                        + " that it is powered off. " + remedy(node.fencer()) + votes(s, node));
     }
 
     private static Condition promise(Situation s, Situation then, ObservedNode node, String proof) {
@@ -102,29 +101,23 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
         var risks = successor.isEmpty()
                 ? List.<NextPods.Risk>of()
                 : FailoverRisks.of(s, node, s.state().node(successor));
+        var start = "If " + node.name() + " fails, the group " + (risks.isEmpty() ? "starts on " : "tries ") + successor
+                + " once " + proof + ".";
         if (!risks.isEmpty()) {
             return TYPE.unknown(risks.getFirst().reason(),
-                    Sentences.join("If " + node.name() + " fails, the group tries "
-                            + successor + " once " + node.name() + proof + ".",
-                            Sentences.join(risks.stream().map(NextPods.Risk::message).toList())));
+                    Sentences.join(start, Sentences.join(risks.stream().map(NextPods.Risk::message).toList())));
         }
-        return TYPE.yes(Reason.SuccessorReady,
-                "If " + node.name() + " fails, the group starts on " + successor
-                        + " once " + node.name() + proof + "."
-                        + (FailoverRisks.choiceMayChange(then)
-                                ? " It may choose another owner if other groups move first."
-                                : ""));
+        return TYPE.yes(Reason.SuccessorReady, Sentences.join(start,
+                FailoverRisks.choiceMayChange(then) ? "It may choose another owner if other groups move first." : ""));
     }
 
     /** The agent reports a pod, as guarded or not, only after the kubelet has mounted its volume. */
     private static boolean awaitsAgent(Situation s) {
         var agents = s.state().agents();
         return agents.availability().complete() && s.state().surroundings().podHasAgentVolume()
-                && agents.pods().unguarded().isEmpty()
-                && !s.record().withoutVotes()
+                && agents.pods().unguarded().isEmpty() && !s.record().withoutVotes()
                 && s.list().size() >= VotingConfig.MIN_VOTERS
-                && Lists.any(s.record().unsettled(),
-                        i -> !s.record().guards(i));
+                && Lists.any(s.record().unsettled(), i -> !s.record().guards(i));
     }
 
     /** Returns the remedies for a group that needs both of its two nodes, or an empty text for any other group. */
@@ -141,8 +134,7 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
                 ? TYPE.no(Reason.NoSuccessor,
                         Sentences.join(lost + "no other owner could take over.",
                                 StartBlockers.barred(Lists.filter(then.owners(), o -> !o.node().equals(active)))))
-                : TYPE.no(refusal.reason(),
-                        lost + "the group could not start elsewhere. " + refusal.message());
+                : TYPE.no(refusal.reason(), lost + "the group could not start elsewhere. " + refusal.message());
     }
 
     private static String remedy(ObservedNode.Fencer fencer) {
@@ -155,25 +147,24 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
 
     /** How the agents of its nodes could prove it. */
     private static String votes(Situation s, ObservedNode node) {
-        var testimony = s.state().agents();
-        if (Lists.any(s.record().unsettled(),
-                i -> s.record().guards(i) && !s.guarded(i))) {
+        var agents = s.state().agents().availability();
+        if (Lists.any(s.record().unsettled(), i -> s.record().guards(i) && !s.guarded(i))) {
             return " Or add SelfFenced to spec.fencing.evidence" + s.state().surroundings().shared().values().stream()
                     .sorted().findFirst()
                     .map(why -> ", if delayed writes from the old node cannot harm your data. They are possible because "
                             + why + ".")
                     .orElse(", so that the agents can prove the stop.");
         }
-        if (testimony.availability().unavailable().isEmpty() && s.guarded(node)) {
+        if (!agents.unavailable().isEmpty()) {
+            return " Or repair the agent on " + String.join(", ", new TreeSet<>(agents.unavailable().keySet()))
+                    + ". To find its pod, run `kubectl get pods -A -o wide"
+                    + " -l app.kubernetes.io/name=quorate,app.kubernetes.io/component=agent`.";
+        }
+        if (s.guarded(node)) {
             return " Or wait for the other voters: too few of them are online to seal the epoch.";
         }
-        if (!testimony.availability().complete()) {
-            return testimony.availability().unavailable().isEmpty()
-                    ? ""
-                    : " Or repair the agent on "
-                            + String.join(", ", new TreeSet<>(testimony.availability().unavailable().keySet()))
-                            + ". To find its pod, run `kubectl get pods -A -o wide"
-                            + " -l app.kubernetes.io/name=quorate,app.kubernetes.io/component=agent`.";
+        if (!agents.complete()) {
+            return "";
         }
         if (s.record().withoutVotes()) {
             return " Or restore voting: the agents on the group's nodes do not receive"
@@ -189,19 +180,17 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
                         + " cannot self-fence it; its replacement gets one.";
     }
 
-    /** Describes what would prove the stop if the node failed. The text continues a sentence after the node's name. */
-    private static Optional<String> proof(String node, List<ProofRoute> routes) {
-        return Lists.find(routes, _ -> true).map(route -> switch (route) {
+    /** Describes the first route of {@link StopOutlook#ifLost}. */
+    private static String proof(String node, List<ProofRoute> routes) {
+        return routes.isEmpty() ? "an administrator has powered it off" : node + switch (routes.getFirst()) {
             case REVOCATION -> " has lost its votes. The other nodes also stop voting for it if only its kubelet fails";
-            case SEAL ->
-                " has lost its votes. If the node only loses its connection to the API server, the group fails over once "
-                        + proof(node, routes.subList(1, routes.size())).map(next -> node + next)
-                                .orElse("an administrator has powered it off");
+            case SEAL -> " has lost its votes. If the node only loses its connection to the API server, the group"
+                    + " fails over once " + proof(node, routes.subList(1, routes.size()));
             case FENCE -> " is fenced";
             case UNFENCED -> " has stopped sending heartbeats";
             case NODE_DELETION -> "'s Node object is deleted";
             case NEVER_BOUND, KUBELET, REPLACEMENT, DECLARATION, IMPAIRED_KUBELET, CONNECTING_VOTERS, MANUAL_FENCE ->
-                throw new IllegalArgumentException(route.name());
-        });
+                throw new IllegalArgumentException(routes.toString());
+        };
     }
 }

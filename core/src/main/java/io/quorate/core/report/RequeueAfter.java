@@ -11,6 +11,7 @@ import io.quorate.core.record.Workload;
 import io.quorate.core.rules.ClaimReview;
 import io.quorate.core.rules.Failback;
 import io.quorate.core.rules.Revocation;
+import io.quorate.core.rules.StartBlockers;
 import io.quorate.core.rules.StartTimeout;
 import io.quorate.core.rules.StopOutlook;
 import io.quorate.core.rules.Stopping;
@@ -161,13 +162,8 @@ public final class RequeueAfter {
 
     /** For something that nobody tells. */
     private boolean waits(Report report) {
-        if (s.state().recorded() instanceof Recorded.Unreadable) {
+        if (s.state().recorded() instanceof Recorded.Unreadable || StartBlockers.workload(s).isPresent()) {
             return true;
-        }
-        for (var workload : s.state().workloads().values()) {
-            if (workload instanceof Workload.Invalid) {
-                return true;
-            }
         }
         // A fence that nobody says to wait for any more is given up.
         return !report.fences().isEmpty() || s.state().surroundings().refusing().isPresent()

@@ -29,7 +29,7 @@ import io.quorate.core.state.OutOfService;
 import io.quorate.core.state.Recorded;
 import io.quorate.core.state.Surroundings;
 import io.quorate.core.step.Refusal;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,7 +38,6 @@ import java.util.stream.Collectors;
 /** Where a person is needed, and for what; the gravest first. */
 final class StalledCondition {
 
-    private static final String WHAT = "Stalled";
 
     private static final Set<Reason> ENDS = Set.of(Reason.NotWithGroup, Reason.GroupIsThere, Reason.NotReady,
             Reason.FailoverNever);
@@ -65,13 +64,18 @@ final class StalledCondition {
                             + " not allowed to run. Delete each such pod with `kubectl -n "
                             + s.declared().namespace() + " delete pod NAME`.");
         }
-        return StartBlockers.workload(s).or(() -> expression(s)).or(() -> pending(s)).or(() -> gone(s))
-                .or(() -> fence(s, doubts)).or(() -> lost(s))
-                .or(() -> unnamed(s))
-                .or(() -> refused(s)).or(() -> unplaced(s)).or(() -> cordoned(s))
-                .or(() -> avoided(s)).or(() -> StartLoop.stuck(s))
-                .or(() -> window(s))
-                .or(() -> constraints(s)).or(() -> withoutOwners(s));
+        return StartBlockers.workload(s)
+                .or(() -> s.state().surroundings().wrong().flatMap(why -> refuse(Reason.InvalidExpression, why)))
+                .or(() -> pending(s)).or(() -> gone(s)).or(() -> fence(s, doubts)).or(() -> lost(s))
+                .or(() -> unnamed(s)).or(() -> s.isManaged() ? cannotStart(s) : Optional.empty())
+                .or(() -> StartLoop.stuck(s)).or(() -> window(s))
+                .or(() -> Unsatisfiable.why(s.state()).flatMap(why -> refuse(Reason.Contradiction, why)))
+.or(() -> withoutOwners(s));
+    }
+
+    private static Optional<Refusal> cannotStart(Situation s) {
+        var hosts = Lists.filter(s.owners(), o -> s.mayRun(o.node()) && s.online(o.node()));
+        return NextPod.stuck(s).or(() -> unplaced(s, hosts)).or(() -> cordoned(s, hosts)).or(() -> avoided(s, hosts));
     }
 
     /** A selector that matches too few nodes stalls the group only once an autoscaler has had time to add some. */
@@ -87,10 +91,6 @@ final class StalledCondition {
     private static boolean several(Situation s) {
         return s.record().unsettled().stream()
                 .filter(i -> s.pod(i).filter(p -> !p.deleted() && !Stopping.due(s, i, p)).isPresent()).count() > 1;
-    }
-
-    private static Optional<Refusal> expression(Situation s) {
-        return s.state().surroundings().wrong().flatMap(why -> refuse(Reason.InvalidExpression, why));
     }
 
     /** What runs on is of no resource in the spec, and a pod waits for it at the gate, or it was to be adopted. */
@@ -125,12 +125,16 @@ final class StalledCondition {
     }
 
     private static Optional<Refusal> fence(Situation s, List<Doubt> doubts) {
-        var lost = Lists.filter(doubts, doubt -> StopOutlook.of(s, doubt.instance()).needsPerson());
+        // One remedy for each node is enough, because it applies to all instances there.
+        var remedies = new LinkedHashMap<String, String>();
+        for (var doubt : Lists.filter(doubts, d -> StopOutlook.of(s, d.instance()).needsPerson())) {
+            remedies.putIfAbsent(doubt.instance().node(), Remedies.remedy(s, doubt.instance()));
+        }
         var waits = s.declared().run() == Declaration.Run.PAUSED || !s.quorum().yes();
-        return lost.isEmpty() || waits && !s.declared().deleting()
+        return remedies.isEmpty() || waits && !s.declared().deleting()
                 ? Optional.empty()
-                : refuse(Reason.FenceNeeded, Sentences.join(FailoverProgress.doubts(s, doubts), remedies(s, lost),
-                        FailoverProgress.destination(s)));
+                : refuse(Reason.FenceNeeded, Sentences.join(FailoverProgress.doubts(s, doubts),
+                        String.join(" ", remedies.values()), FailoverProgress.destination(s)));
     }
 
     /** The group's node is lost, and nothing could follow before somebody changes something. */
@@ -146,17 +150,6 @@ final class StalledCondition {
         return Lists.any(s.owners(), o -> o.takeOver() == Owner.TakeOver.DELAYED || ENDS.contains(o.reason())
                 || s.node(o.node()).filter(n -> n.outOfService() == OutOfService.OWN && !n.outlivedFence())
                         .isPresent());
-    }
-
-    /** One for each node: what helps one instance there helps the others. */
-    private static String remedies(Situation s, List<Doubt> lost) {
-        var nodes = new HashSet<String>();
-        return lost.stream().map(Doubt::instance).filter(i -> nodes.add(i.node())).map(i -> Remedies.remedy(s, i))
-                .collect(Collectors.joining(" "));
-    }
-
-    private static Optional<Refusal> constraints(Situation s) {
-        return Unsatisfiable.why(s.state()).flatMap(why -> refuse(Reason.Contradiction, why));
     }
 
     /** The group would never go back, and nobody would know. */
@@ -175,27 +168,21 @@ final class StalledCondition {
                         .flatMap(r -> refuse(Reason.OwnersGone, "Quorum cannot be restored automatically. " + r));
     }
 
-    /** Its pods may run on no owner that is there: before somebody changes them, the nodes or a claim, nothing helps. */
-    private static Optional<Refusal> unplaced(Situation s) {
-        if (!s.isManaged() || s.record().held().isPresent() || !s.record().unsettled().isEmpty()) {
-            return Optional.empty();
-        }
-        var there = onlineHosts(s);
-        return !there.isEmpty()
-                && !Lists.any(there, o -> o.takeOver() != Owner.TakeOver.IMPOSSIBLE
-                        || o.reason() != Reason.NotSchedulable)
-                                ? refuse(Reason.NoEligibleOwner, StartBlockers.nobody(s))
-                                : Optional.empty();
+    /** The labels or volumes of the group's pods exclude every online owner. */
+    private static Optional<Refusal> unplaced(Situation s, List<Owner> hosts) {
+        var excluded = s.record().held().isEmpty() && s.record().unsettled().isEmpty() && !hosts.isEmpty() && !Lists
+                .any(hosts, o -> o.takeOver() != Owner.TakeOver.IMPOSSIBLE || o.reason() != Reason.NotSchedulable);
+        return excluded ? refuse(Reason.NoEligibleOwner, StartBlockers.nobody(s)) : Optional.empty();
     }
 
     /** A pod waits to start, and every online owner that could run it is cordoned. */
-    private static Optional<Refusal> cordoned(Situation s) {
-        if (!s.isManaged() || Lists.any(s.record().unsettled(), i -> !s.revocable(i))
+    private static Optional<Refusal> cordoned(Situation s, List<Owner> hosts) {
+        if (Lists.any(s.record().unsettled(), i -> !s.revocable(i))
                 || s.candidates().isEmpty() && s.record().unsettled().isEmpty()
                 || Lists.any(s.list(), n -> s.state().standing(n).undecided())) {
             return Optional.empty();
         }
-        var usable = Lists.filter(onlineHosts(s), o -> s.state().node(o.node()).room().barriers().isEmpty()).stream()
+        var usable = Lists.filter(hosts, o -> s.state().node(o.node()).room().barriers().isEmpty()).stream()
                 .map(Owner::node).toList();
         return usable.isEmpty() || Lists.any(usable, n -> !s.state().node(n).cordoned())
                 ? Optional.empty()
@@ -208,17 +195,8 @@ final class StalledCondition {
                                 + ".");
     }
 
-    /** What would run is not there, and does not come by itself. */
-    private static Optional<Refusal> refused(Situation s) {
-        return s.isManaged() ? NextPod.stuck(s) : Optional.empty();
-    }
-
     /** The group has failed wherever it could be; it goes on trying where and when it may. */
-    private static Optional<Refusal> avoided(Situation s) {
-        if (s.declared().run() != Declaration.Run.ALWAYS) {
-            return Optional.empty();
-        }
-        var there = onlineHosts(s);
+    private static Optional<Refusal> avoided(Situation s, List<Owner> there) {
         var failed = FailureBackoff.lately(s.record());
         // Where it could not be tried anywhere else, room may be all that is missing.
         var tried = Lists.any(there, o -> o.reason() == Reason.Avoided);
@@ -227,7 +205,7 @@ final class StalledCondition {
                 .filter(t -> t.reason() != ReleaseReason.Unschedulable || tried && t.stays(s).isPresent())
                 .isPresent())
                 .ifPresent(failed::add);
-        var all = s.quorum().yes() && !there.isEmpty()
+        var all = !there.isEmpty()
                 && !Lists.any(there, o -> o.reason() != Reason.Avoided && !failed.contains(o.node()));
         return all
                 ? refuse(Reason.AllOwnersAvoided, "The group has failed on every online owner. " + there.stream()
@@ -240,11 +218,7 @@ final class StalledCondition {
                 : Optional.empty();
     }
 
-    private static List<Owner> onlineHosts(Situation s) {
-        return Lists.filter(s.owners(), o -> s.mayRun(o.node()) && s.online(o.node()));
-    }
-
     private static Optional<Refusal> refuse(Reason reason, String message) {
-        return Optional.of(Refusal.of(WHAT, reason, message));
+        return Optional.of(Refusal.of("Stalled", reason, message));
     }
 }
