@@ -23,8 +23,8 @@
 - {rule: an expired live pass is not resumed, file: port/cache/ReconcileCache.java, find: "if (!hasLivePass())", replace: "if (livePassExpiry.isEmpty())"}
 - {rule: a new live pass discards earlier results, file: port/cache/ReconcileCache.java, find: "results.clear(); ownWrites.clear();", replace: "ownWrites.clear();"}
 - {rule: a resumed live pass reads changed objects again, file: port/cache/ReconcileCache.java, find: "results.invalidateChanged(hasChanged);", replace: ""}
-- {rule: a shared fence list is newer than the created fence, file: port/cache/ReconcileCache.java, find: "freshness = freshness.withFences(nanoTime.getAsLong());", replace: ""}
-- {rule: a shared node read is newer than the pod deletion, file: port/cache/ReconcileCache.java, find: "freshness = freshness.withNodes(nanoTime.getAsLong());", replace: ""}
+- {rule: a shared fence list is newer than the created fence, file: port/cache/ReconcileCache.java, find: "fencesSince = nanoTime.getAsLong();", replace: ""}
+- {rule: a shared node read is newer than the pod deletion, file: port/cache/ReconcileCache.java, find: "nodesSince = nanoTime.getAsLong();", replace: ""}
 - {rule: an object that the informer lacks counts as changed, file: port/cache/SharedReads.java, find: ".orElse(true)", replace: ".orElse(false)"}
 - {rule: a shared request was sent after the live pass began, file: port/cache/SingleFlight.java, find: "|| request.sentAt - since <= 0", replace: ""}
 - {rule: what another operator can fence this one cannot, file: port/client/KubernetesApi.java, find: ".filter(m -> OperatorScope.isManagedBy(operator, m))", replace: ""}

@@ -63,7 +63,7 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
 
     /** Returns the monotonic time of the oldest node Lease read or node load that may be reused from another group. */
     public long liveReadsSince() {
-        return cache.freshness().nodes();
+        return cache.nodesSince();
     }
 
     /** Lists the nodes that run an API server or etcd. Always served from the informer cache. */
@@ -258,7 +258,7 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
     public List<NodeFence> nodeFences() {
         return mode == ReadMode.LIVE
                 ? list(NodeFence.class, null, "",
-                        () -> shared.fences.get("", cache.freshness().fences(), live::nodeFences))
+                        () -> shared.fences.get("", cache.fencesSince(), live::nodeFences))
                 : cachedNodeFences();
     }
 

@@ -26,7 +26,10 @@ public final class ReconcileCache {
     private final OwnWrites ownWrites = new OwnWrites();
     private final DeletedPods deletedPods = new DeletedPods();
     private ReadMode mode;
-    private Freshness freshness;
+    /** The oldest request of another group that may be reused for Nodes, their Leases and records, and the pods on them. */
+    private long nodesSince;
+    /** The same for the list of NodeFences. */
+    private long fencesSince;
     /** When the live pass whose results are kept expires. In a cached pass, it is present only if that live pass may be resumed. */
     private OptionalLong livePassExpiry;
 
@@ -58,7 +61,8 @@ public final class ReconcileCache {
         mode = ReadMode.LIVE;
         var now = nanoTime.getAsLong();
         livePassExpiry = OptionalLong.of(now + LIVE_PASS_TIMEOUT.toNanos());
-        freshness = new Freshness(now, now);
+        nodesSince = now;
+        fencesSince = now;
     }
 
     /** Begins a live pass because a cached pass has found work to do. */
@@ -104,13 +108,13 @@ public final class ReconcileCache {
     public void resync(Duration maxAge) {
         results.clear();
         endLive(false);
-        freshness = freshness.withNodes(nanoTime.getAsLong() - maxAge.toNanos());
+        nodesSince = nanoTime.getAsLong() - maxAge.toNanos();
     }
 
     /** Makes the following lists of NodeFences contain a new one, which neither the informer nor an earlier request has. */
     void onFenceCreated(NodeFence fence) {
         results.invalidate(key -> key.is(NodeFence.class));
-        freshness = freshness.withFences(nanoTime.getAsLong());
+        fencesSince = nanoTime.getAsLong();
         ownWrites.addCreated(fence);
     }
 
@@ -122,7 +126,7 @@ public final class ReconcileCache {
      */
     void invalidateNodes(Optional<String> node) {
         results.invalidate(key -> key.is(Node.class) && node.map(key.selector()::equals).orElse(true));
-        freshness = freshness.withNodes(nanoTime.getAsLong());
+        nodesSince = nanoTime.getAsLong();
     }
 
     /** Makes the next read of the pod's node a new request if the pod is deleted and has changed; see {@link DeletedPods}. */
@@ -139,7 +143,7 @@ public final class ReconcileCache {
 
     /** Returns the monotonic time after which another group must have requested the node for its response to be reused. */
     long nodeReadSince(String node) {
-        return deletedPods.nodeReadSince(node, freshness.nodes());
+        return deletedPods.nodeReadSince(node, nodesSince);
     }
 
     /** Returns the earlier result of a request if the mode allows it, and otherwise fetches and stores a new one. */
@@ -155,7 +159,9 @@ public final class ReconcileCache {
         return fetched;
     }
 
-    Freshness freshness() { return freshness; }
+    long nodesSince() { return nodesSince; }
+
+    long fencesSince() { return fencesSince; }
 
     ReadResults results() { return results; }
 

@@ -47,7 +47,8 @@ class ReconcileCacheTest {
         cache.beginLive();
 
         assertThat(read(new Node(), "2")).isEqualTo("2");
-        assertThat(cache.freshness()).isEqualTo(new Freshness(5, 5));
+        assertThat(cache.nodesSince()).isEqualTo(5);
+        assertThat(cache.fencesSince()).isEqualTo(5);
     }
 
     @Test
@@ -85,7 +86,7 @@ class ReconcileCacheTest {
 
         cache.onFenceCreated(new NodeFence());
 
-        assertThat(cache.freshness().fences()).isEqualTo(5);
+        assertThat(cache.fencesSince()).isEqualTo(5);
         assertThat(read(new NodeFence(), "2")).isEqualTo("2");
     }
 
@@ -93,6 +94,6 @@ class ReconcileCacheTest {
     void an_invalidated_node_is_not_taken_from_an_earlier_request_of_another_group() {
         nanoTime.set(5);
         cache.invalidateNodes(Optional.of("w1"));
-        assertThat(cache.freshness().nodes()).isEqualTo(5);
+        assertThat(cache.nodesSince()).isEqualTo(5);
     }
 }
