@@ -62,9 +62,8 @@ record MoveRequest(ResourceGroup declared, Optional<String> to, Instant until) {
 
     /** Naming a node overrides its avoidance after failures, and the failover policy Never. */
     private boolean canTakeOver(OwnerStatus owner) {
-        return owner.takeOver() != OwnerStatus.TakeOver.Impossible
-                || to.isPresent()
-                        && (Reason.Avoided.matches(owner.reason()) || Reason.FailoverNever.matches(owner.reason()));
+        return owner.takeOver() != OwnerStatus.TakeOver.Impossible || to.isPresent()
+                && (Reason.Avoided.matches(owner.reason()) || Reason.FailoverNever.matches(owner.reason()));
     }
 
     String effect() {

@@ -134,8 +134,7 @@ public final class ForecastReading {
         return new ObservedNode(node.name(), node.exists(), node.machine(), new Heartbeat.Heard(Duration.ZERO),
                 node.ready(), Duration.ZERO, node.cordoned(),
                 Optional.of("a remediation").filter(_ -> Reason.Remediation.matches(owner.reason())),
-                node.outOfService(),
-                node.room(), node.fences(), node.fencer(), node.record());
+                node.outOfService(), node.room(), node.fences(), node.fencer(), node.record());
     }
 
     private static Optional<String> unsettled(ResourceGroup group, ResourceGroupStatus status) {

@@ -90,8 +90,7 @@ final class Rivals {
         var elsewhere = Optional.ofNullable(group.getStatus()).map(ResourceGroupStatus::activeNode)
                 .filter(n -> !n.equals(from)).isPresent();
         return !elsewhere && rival.run() == Declaration.Run.ALWAYS
-                && rival.failover().kind() != FailoverPolicy.Kind.NEVER
-                && !group.holds("Active")
+                && rival.failover().kind() != FailoverPolicy.Kind.NEVER && !group.holds("Active")
                 && group.condition("Quorate").filter(c -> c.getStatus().equals("False")).isEmpty()
                 // Who only waits for the evidence has it when this group has.
                 && group.condition("Stalled").stream().noneMatch(c -> c.getStatus().equals("True")

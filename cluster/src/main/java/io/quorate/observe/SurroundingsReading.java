@@ -49,8 +49,7 @@ final class SurroundingsReading {
         var competitors = optional.orElse(() -> rivals.of(declared, record, nodes, now), List::<Surroundings.Rival>of);
         return new Surroundings(readiness, Map.of(), Declarations.window(group, now), otherGroups, competitors,
                 asked.stream().map(RelocationReading::sight).toList(), testimony, monotonicNow, podsWithAgentVolume,
-                shared, wrong, refusing, vitalToControlPlane,
-                optional.qualify(nextPods), PoolNodes.NONE);
+                shared, wrong, refusing, vitalToControlPlane, optional.qualify(nextPods), PoolNodes.NONE);
     }
 
     /**

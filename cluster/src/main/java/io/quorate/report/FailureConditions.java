@@ -21,8 +21,7 @@ public final class FailureConditions {
         return report.withConditions(report.conditions().stream().map(c -> switch (c.type()) {
             case Ready -> c.type().no(Reason.WriteRefused, message);
             case Stalled -> c.type().yes(Reason.WriteRefused, message);
-            case ReadyToFailOver ->
-                c.answer() == Answer.FALSE ? c : c.type().no(Reason.WriteRefused, message);
+            case ReadyToFailOver -> c.answer() == Answer.FALSE ? c : c.type().no(Reason.WriteRefused, message);
             default -> c;
         }).toList());
     }

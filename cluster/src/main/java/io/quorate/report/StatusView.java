@@ -49,8 +49,7 @@ final class StatusView {
                 report.owners().stream().map(o -> owner(o, report.avoided())).toList(),
                 report.resources().stream()
                         .map(i -> new ResourceStatus(i.resource(), ResourceStatus.State.valueOf(i.state().name()),
-                                i.pod(),
-                                i.podUid(), i.reason(), i.message()))
+                                i.pod(), i.podUid(), i.reason(), i.message()))
                         .toList(),
                 report.doubts().stream().limit(DOUBTS).map(StatusView::doubt).toList(),
                 report.heldPods().isEmpty()
@@ -102,7 +101,6 @@ final class StatusView {
         };
         return Transition.dated(new ConditionBuilder().withType(next.type().name()).withStatus(status)
                 .withReason(next.reason().name()).withMessage(next.message()).withObservedGeneration(generation)
-                .build(),
-                before, now);
+                .build(), before, now);
     }
 }

@@ -14,7 +14,7 @@
 - {rule: ready to fail over means a vote to spare, file: core/report/ReadyToFailOver.java, find: "!Quorum.without(s.state(), s.list(), n).yes()", replace: "false"}
 - {rule: ready to fail over means that somebody can follow, file: core/report/ReadyToFailOver.java, find: "StartBlockers.afterwards(then)", replace: "Optional.<Refusal>empty()"}
 - {rule: ready to fail over means that the stop can be proven, file: core/report/ReadyToFailOver.java, find: "!outlook.needsPerson()", replace: "true"}
-- {rule: a node that was down is not reported healthy after a restart, file: core/report/Report.java, find: "|| s.stillDown(instance.node())", replace: ""}
+- {rule: a node that was down is not reported healthy after a restart, file: core/report/Report.java, find: "s.isDown(instance.node())", replace: "s.lost(instance.node())"}
 - {rule: a group waits for the fence of the boot that is there, file: core/report/Report.java, find: ".filter(n -> n.machine().bootId().equals(f.machine().bootId()))", replace: ""}
 - {rule: who is to leave in time looks for a place, file: core/report/RequeueAfter.java, find: "|| ClaimReview.urgent(s)", replace: ""}
 - {rule: room to go back to is looked for, file: core/report/RequeueAfter.java, find: "(Failback.wantsRoom(s)", replace: "(false"}

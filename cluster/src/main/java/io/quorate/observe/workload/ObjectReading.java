@@ -32,10 +32,6 @@ public final class ObjectReading {
     private final ApiReader api;
     private final Expressions expressions;
 
-    public ObjectReading(ApiReader api) {
-        this(api, new Expressions(Expressions.Variable.OBJECT));
-    }
-
     /** @param expressions keeps the compiled readiness expressions */
     public ObjectReading(ApiReader api, Expressions expressions) {
         this.api = api;

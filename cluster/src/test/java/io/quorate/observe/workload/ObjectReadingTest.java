@@ -79,11 +79,13 @@ class ObjectReadingTest {
 
     private Readiness read(String apiVersion, String kind, String expression, Optional<String> finished) {
         try {
-            return new ObjectReading(new KubernetesApi(client, "quorate-system")).of("shop",
-                    new ResourceSpec("x", null, null,
-                            new ObjectRefSpec(apiVersion, kind, "x"),
-                            Optional.ofNullable(expression).map(ReadinessSpec::new).orElse(null)),
-                    finished);
+            return new ObjectReading(
+                    new KubernetesApi(client, "quorate-system"), new Expressions(Expressions.Variable.OBJECT))
+                    .of("shop",
+                            new ResourceSpec("x", null, null,
+                                    new ObjectRefSpec(apiVersion, kind, "x"),
+                                    Optional.ofNullable(expression).map(ReadinessSpec::new).orElse(null)),
+                            finished);
         } catch (Expressions.Invalid e) {
             return new Readiness(false, "invalid: " + e.getMessage());
         }

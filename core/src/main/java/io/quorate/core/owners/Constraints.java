@@ -65,9 +65,8 @@ public final class Constraints {
     /** Another group that is there wants to be apart from this one. */
     private static Optional<Refusal> kept(GroupState state, ObservedNode node) {
         return Lists.find(against(state, node), g -> true)
-                .map(g -> Refusal.on(node.name(), Reason.GroupIsThere,
-                        "Node " + node.name() + " is excluded: " + g
-                                + " is there and must not share a node with this group."));
+                .map(g -> Refusal.on(node.name(), Reason.GroupIsThere, "Node " + node.name() + " is excluded: " + g
+                        + " is there and must not share a node with this group."));
     }
 
     /** A plain loop that keeps nothing: a node may carry a hundred groups, and each is looked at in each plan. */

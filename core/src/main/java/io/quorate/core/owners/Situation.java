@@ -341,10 +341,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
 
     /** Whether all that the group may have there is halted once that has lost its votes. */
     public boolean guarded(ObservedNode node) {
-        if (record.mandate().isEmpty()) {
-            return false;
-        }
         var there = record.unsettled(i -> i.node().equals(node.name()) && !revocable(i));
-        return !there.isEmpty() && there.stream().allMatch(this::guarded);
+        return !there.isEmpty() && !Lists.any(there, i -> !guarded(i));
     }
 }

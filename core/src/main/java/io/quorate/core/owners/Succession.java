@@ -48,10 +48,9 @@ public final class Succession {
         }
         if (record.held().filter(c -> c.node().equals(node.name())).isPresent()) {
             var bar = remediated(node).map(u -> u.refusal(node.name())).orElse(node.cordoned()
-                    ? Refusal.on(node.name(), Reason.Cordoned,
-                            "Node " + node.name()
-                                    + " is cordoned. Running pods stay there; once they are drained"
-                                    + " or deleted, the group starts on another owner.")
+                    ? Refusal.on(node.name(), Reason.Cordoned, "Node " + node.name()
+                            + " is cordoned. Running pods stay there; once they are drained"
+                            + " or deleted, the group starts on another owner.")
                     : Refusal.on(node.name(), Reason.Claimed, deaf(state, node).orElseGet(() -> slow(node))));
             return new Owner(node.name(), true, Owner.TakeOver.ACTIVE, bar.reason(), bar.message());
         }
@@ -163,10 +162,9 @@ public final class Succession {
                 && last.filter(state.declared().hosts()::contains).filter(n -> !n.equals(node.name())).isPresent()
                 && !Relocations.target(state, node.name())
                         ? Optional
-                                .of(Refusal.on(node.name(), Reason.FailoverNever,
-                                        "Node " + node.name()
-                                                + " is excluded: the failover policy is Never, so the group waits for "
-                                                + last.get() + "."))
+                                .of(Refusal.on(node.name(), Reason.FailoverNever, "Node " + node.name()
+                                        + " is excluded: the failover policy is Never, so the group waits for "
+                                        + last.get() + "."))
                         : Optional.empty();
     }
 

@@ -91,8 +91,7 @@ final class Conditions {
                 .orElse("");
         return switch (quorum.verdict()) {
             case YES -> Quorate.yes(quorum.rule().reason(), quorum.words() + pending);
-            case NO -> Quorate.no(Reason.VotesMissing,
-                    quorum.words() + pending + ReadyToFailOver.twoNodes(s));
+            case NO -> Quorate.no(Reason.VotesMissing, quorum.words() + pending + ReadyToFailOver.twoNodes(s));
             case OPEN -> Quorate.unknown(undecided(),
                     quorum.words() + (s.holdsVotes()
                             ? " The instance keeps running because the agents still vote for it, but it cannot restart or move."
@@ -118,8 +117,7 @@ final class Conditions {
             return Active.no(Reason.Deleting, DELETING);
         }
         if (!s.unknowns().isEmpty()) {
-            return Active.unknown(Reason.RecordLost,
-                    Remedies.pods(s.unknowns()) + NOT_RECORDED);
+            return Active.unknown(Reason.RecordLost, Remedies.pods(s.unknowns()) + NOT_RECORDED);
         }
         var held = s.record().held();
         if (held.isEmpty()) {
@@ -341,8 +339,7 @@ final class Conditions {
             return Exclusive.unknown(Reason.RecordUnreadable, why);
         }
         if (!s.unknowns().isEmpty() && !s.declared().deleting()) {
-            return Exclusive.no(Reason.EvidenceMissing,
-                    Remedies.pods(s.unknowns()) + NOT_RECORDED);
+            return Exclusive.no(Reason.EvidenceMissing, Remedies.pods(s.unknowns()) + NOT_RECORDED);
         }
         var found = s.record().unsettled(Instance::ungated);
         if (!found.isEmpty() || !s.ungated().isEmpty()) {
@@ -350,9 +347,8 @@ final class Conditions {
             var deleted = s.ungated().isEmpty()
                     && found.stream().allMatch(i -> s.pod(i).map(ObservedPod::deleted).orElse(true));
             if (deleted) {
-                return Exclusive.no(Reason.NotGated,
-                        names + " never passed the scheduling gate."
-                                + " The deletion has begun, but the stop is not proven yet.");
+                return Exclusive.no(Reason.NotGated, names + " never passed the scheduling gate."
+                        + " The deletion has begun, but the stop is not proven yet.");
             }
             return Exclusive.no(Reason.NotGated, names
                     + " never passed the scheduling gate and may be running. The group adopts such a"
@@ -388,15 +384,13 @@ final class Conditions {
                             s.declared().run() == Declaration.Run.ALWAYS ? resumes() : paused()));
         }
         if (s.declared().run() == Declaration.Run.PAUSED) {
-            return Suspended.no(Reason.Paused,
-                    "Quorum is lost, but spec.run is Paused: running pods"
-                            + " keep running, and nothing is started or moved.");
+            return Suspended.no(Reason.Paused, "Quorum is lost, but spec.run is Paused: running pods"
+                    + " keep running, and nothing is started or moved.");
         }
         if (s.declared().quorum().onLoss() == QuorumPolicy.OnLoss.FREEZE
                 && (s.record().held().isPresent() || s.contradictory())) {
-            return Suspended.no(Reason.Frozen,
-                    "Quorum is lost, but spec.quorum.onLoss is Freeze: running"
-                            + " pods keep running, and nothing is started or moved.");
+            return Suspended.no(Reason.Frozen, "Quorum is lost, but spec.quorum.onLoss is Freeze: running"
+                    + " pods keep running, and nothing is started or moved.");
         }
         return Suspended.no(Reason.StopNotProven, (s.record().unsettled().isEmpty()
                 ? Remedies.pods(Stream.concat(s.ungated().stream(), s.unknowns().stream()).toList())

@@ -35,7 +35,6 @@ final class FailoverRisks {
     static boolean choiceMayChange(Situation then) {
         return then.declared().failover().kind() == FailoverPolicy.Kind.LEAST_LOADED
                 || !then.declared().constraints().isEmpty()
-                || Lists.any(then.owners(), o -> o.reason() == Reason.NoRoom
-                        || o.reason() == Reason.GroupIsThere);
+                || Lists.any(then.owners(), o -> o.reason() == Reason.NoRoom || o.reason() == Reason.GroupIsThere);
     }
 }

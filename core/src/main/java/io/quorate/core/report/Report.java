@@ -175,7 +175,7 @@ public record Report(Optional<String> activeNode, long epoch, Quorum quorum, Lis
         if (pod.get().gate() && !pod.get().deleted()) {
             return false;
         }
-        return s.lost(instance.node()) || s.stillDown(instance.node()) || !s.record().rightful(instance)
+        return s.isDown(instance.node()) || !s.record().rightful(instance)
                 || pod.get().deleted() || s.replaced(instance)
                 || s.doubled(instance);
     }
@@ -185,8 +185,7 @@ public record Report(Optional<String> activeNode, long epoch, Quorum quorum, Lis
             var object = s.state().surroundings().objects().get(resource.name());
             return Optional
                     .of(new Shown(resource.name(), object != null && object.yes() ? State.Ready : State.Waiting, "", "",
-                            "",
-                            object == null ? "the object has not been read yet" : object.reason()));
+                            "", object == null ? "the object has not been read yet" : object.reason()));
         }
         var unsettled = s.record().unsettled(resource.name());
         if (unsettled.isEmpty()) {

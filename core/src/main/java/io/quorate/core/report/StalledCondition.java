@@ -38,7 +38,6 @@ import java.util.stream.Collectors;
 /** Where a person is needed, and for what; the gravest first. */
 final class StalledCondition {
 
-
     private static final Set<Reason> ENDS = Set.of(Reason.NotWithGroup, Reason.GroupIsThere, Reason.NotReady,
             Reason.FailoverNever);
 
@@ -70,7 +69,7 @@ final class StalledCondition {
                 .or(() -> unnamed(s)).or(() -> s.isManaged() ? cannotStart(s) : Optional.empty())
                 .or(() -> StartLoop.stuck(s)).or(() -> window(s))
                 .or(() -> Unsatisfiable.why(s.state()).flatMap(why -> refuse(Reason.Contradiction, why)))
-.or(() -> withoutOwners(s));
+                .or(() -> withoutOwners(s));
     }
 
     private static Optional<Refusal> cannotStart(Situation s) {

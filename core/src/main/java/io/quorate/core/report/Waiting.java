@@ -23,8 +23,7 @@ public final class Waiting {
                 all.add(Refusal.of("Start of " + pod.resource(), Reason.Waiting,
                         "The next pod waits for proof that " + Remedies.names(earlier) + " stopped."));
             } else if (!StartBlockers.declared(s, pod.resource())) {
-                all.add(Refusal.of("Start of " + pod.resource(), Reason.UnknownResource,
-                        undeclared(pod)));
+                all.add(Refusal.of("Start of " + pod.resource(), Reason.UnknownResource, undeclared(pod)));
             }
         }
         for (var instance : s.record().unsettled()) {

@@ -24,8 +24,7 @@ final class Reboot {
         var agents = s.state().agents();
         return isDownSinceBoot(instance, pod) && s.state().surroundings().podsWithAgentVolume().contains(pod.uid())
                 && !agents.availability().unavailable().containsKey(instance.node())
-                && agents.pods().unrequested().contains(pod.uid())
-                && (s.holdsVotes() || !s.record().guards(instance))
+                && agents.pods().unrequested().contains(pod.uid()) && (s.holdsVotes() || !s.record().guards(instance))
                 && s.state().workload(instance.resource()) instanceof Workload.Valid workload
                 && REPLACING_KINDS.contains(workload.kind())
                 && StartBlockers.refusal(s).isEmpty() && StartBlockers.serves(s, instance.node())

@@ -33,8 +33,7 @@ public final class Revocation {
 
     /** Returns whether the votes would be revoked if the node's kubelet failed. */
     static boolean isAvailable(Situation s, ObservedNode node) {
-        return s.declared().failover().revokesVotes() && s.state().agents().seal().revocable()
-                && s.guarded(node);
+        return s.declared().failover().revokesVotes() && s.state().agents().seal().revocable() && s.guarded(node);
     }
 
     /** Returns whether the node's kubelet has failed, and revoking the votes can prove the stop. */

@@ -109,9 +109,8 @@ public final class StartBlockers {
 
     private static Optional<Refusal> knowledge(Situation s) {
         if (!s.unknowns().isEmpty()) {
-            return passing(Reason.Waiting,
-                    "The group waits until its record lists " + Remedies.pods(s.unknowns())
-                            + ", which may be running.");
+            return passing(Reason.Waiting, "The group waits until its record lists " + Remedies.pods(s.unknowns())
+                    + ", which may be running.");
         }
         if (s.contradictory()) {
             return refuse(Reason.Contradiction,

@@ -35,8 +35,7 @@ public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Read
 
     public static final Surroundings NONE = new Surroundings(Map.of(), Map.of(), Optional.empty(), Map.of(), List.of(),
             List.of(), AgentObservations.NONE, Duration.ZERO, Set.of(), Map.of(), Optional.empty(), Optional.empty(),
-            Set.of(),
-            NextPods.UNKNOWN, PoolNodes.NONE);
+            Set.of(), NextPods.UNKNOWN, PoolNodes.NONE);
 
     /**
      * A verdict of somebody else, with its reason.
@@ -124,8 +123,7 @@ public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Read
     /** With the answers to what the quorum by expression asks; a question that could not be answered is left out of the table. */
     public Surroundings answering(Map<Set<String>, Readiness> verdicts, Optional<String> problem) {
         return new Surroundings(objects, verdicts, window, others, rivals, relocations, testimony, monotonicNow,
-                podsWithAgentVolume, shared,
-                problem.or(() -> wrong), refusing, vitalToControlPlane, nextPods, pool);
+                podsWithAgentVolume, shared, problem.or(() -> wrong), refusing, vitalToControlPlane, nextPods, pool);
     }
 
     public Surroundings withPool(PoolNodes next) {
