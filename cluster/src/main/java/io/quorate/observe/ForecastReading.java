@@ -111,7 +111,7 @@ public final class ForecastReading {
 
     private Baseline baseline(ResourceGroup group, GroupState observed, Optional<String> doubt) {
         var status = Objects.requireNonNullElse(group.getStatus(), ResourceGroupStatus.EMPTY);
-        var owners = Objects.requireNonNullElse(status.owners(), List.<OwnerStatus>of());
+        var owners = group.owners();
         var seen = new HashMap<>(observed.nodes());
         owners.forEach(
                 owner -> seen.computeIfPresent(owner.node(), (_, node) -> asReported(node, owner, observed.grace())));

@@ -8,7 +8,6 @@ import io.quorate.api.v1alpha1.OwnerStatus;
 import io.quorate.api.v1alpha1.OwnersSpec;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
-import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.core.owners.OwnerSelection;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.record.Claim;
@@ -289,8 +288,7 @@ public final class Observer {
     }
 
     private static List<String> owners(ResourceGroup group) {
-        return Optional.ofNullable(group.getStatus()).map(ResourceGroupStatus::owners).orElse(List.of()).stream()
-                .map(OwnerStatus::node).toList();
+        return group.owners().stream().map(OwnerStatus::node).toList();
     }
 
     /** A node record that cannot be read stops the group as its own would: what to do would rest on half of it. */

@@ -130,14 +130,14 @@ public final class Reporter {
     }
 
     /** Owners that do not exist. */
-    private static List<String> missing(ResourceGroupStatus status) {
-        return Optional.ofNullable(status.owners()).orElse(List.of()).stream()
-                .filter(o -> Reason.NodeMissing.matches(o.reason())).map(OwnerStatus::node).toList();
+    private static List<String> missing(ResourceGroup group) {
+        return group.owners().stream().filter(o -> Reason.NodeMissing.matches(o.reason())).map(OwnerStatus::node)
+                .toList();
     }
 
     private void announce(ResourceGroup group, ResourceGroup changed, Set<Reason> reported) {
-        var missing = new ArrayList<>(missing(changed.getStatus()));
-        missing.removeAll(Optional.ofNullable(group.getStatus()).map(Reporter::missing).orElse(List.of()));
+        var missing = new ArrayList<>(missing(changed));
+        missing.removeAll(missing(group));
         if (!missing.isEmpty() && group.getSpec().nodes() != null) {
             events.tell(group, true, "OwnerMissing", "spec.nodes lists " + String.join(" and ", missing) + ", but the"
                     + " cluster has no such node; correct spec.nodes or add the node");

@@ -186,7 +186,7 @@ public final class Reconciliation {
 
     private Progress apply(Step step) {
         try {
-            if (loop.actor.using(current.api()).take(step, current.observation())) {
+            if (take(step)) {
                 tracked.onStepApplied();
                 loop.announce(step, current.observation());
                 return new Progress.Stepped(step, true);
@@ -201,6 +201,15 @@ public final class Reconciliation {
             tracked.cache.beginLive();
         }
         return new Progress.Stepped(step, false);
+    }
+
+    /** If a pool's record is lost, the status must supply its owners as well as its epoch, so the first status is a complete one. */
+    private boolean take(Step step) {
+        var seen = current.observation();
+        return step instanceof Step.ShowEpoch && seen.state().declared().pool().isPresent()
+                && seen.group().owners().isEmpty()
+                        ? writeStatus().outcome() == Outcome.SETTLED
+                        : loop.actor.using(current.api()).take(step, seen);
     }
 
     private void skipOrThrow(StepFailure failure) {

@@ -88,7 +88,7 @@ public final class Triggers {
         var status = Optional.ofNullable(group.getStatus());
         var listed = Optional.ofNullable(group.getSpec()).map(_ -> Declarations.owners(group)).orElse(List.of())
                 .stream();
-        var owners = status.map(ResourceGroupStatus::owners).orElse(List.of()).stream().map(OwnerStatus::node);
+        var owners = group.owners().stream().map(OwnerStatus::node);
         var inDoubt = status.map(ResourceGroupStatus::inDoubt).orElse(List.of()).stream().map(InDoubt::node);
         return Stream.of(listed, owners, inDoubt, status.map(ResourceGroupStatus::activeNode).stream())
                 .flatMap(nodes -> nodes).filter(Objects::nonNull).distinct().toList();

@@ -8,6 +8,7 @@ import io.quorate.api.v1alpha1.OnLoss;
 import io.quorate.api.v1alpha1.QuorumSpec;
 import io.quorate.api.v1alpha1.ResourceGroupSpec;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,6 +87,22 @@ class NodePoolCostTest {
         assertThat(active.powered).isFalse();
         assertThat(world.running("db")).hasSize(1);
         assertThat(world.judge.record("db").owners()).contains("n4").doesNotContain(standby);
+    }
+
+    @Test
+    void the_status_lists_the_owners_before_the_first_pod_can_run() {
+        world.groups.declare("new", world.server.groups.get("db").getSpec(), true, "0");
+        // The operator is cut off as soon as it may open the gate.
+        cluster.failing = _ -> shownEpoch("new") > 0;
+
+        cluster.advance(10);
+
+        assertThat(shownEpoch("new")).isOne();
+        assertThat(world.server.groups.get("new").getStatus().owners()).hasSize(3);
+    }
+
+    private long shownEpoch(String group) {
+        return Optional.ofNullable(world.server.groups.get(group).getStatus()).map(s -> s.epoch()).orElse(0L);
     }
 
     private String standby() { return world.judge.record("db").owners().getLast(); }

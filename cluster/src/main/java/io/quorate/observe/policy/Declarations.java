@@ -16,7 +16,6 @@ import io.quorate.api.v1alpha1.OwnerStatus;
 import io.quorate.api.v1alpha1.QuorumRule;
 import io.quorate.api.v1alpha1.QuorumSpec;
 import io.quorate.api.v1alpha1.ResourceGroup;
-import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.api.v1alpha1.ResourceSpec;
 import io.quorate.api.v1alpha1.RunPolicy;
 import io.quorate.api.v1alpha1.StartupKind;
@@ -74,8 +73,7 @@ public final class Declarations {
     public static List<String> owners(ResourceGroup group) {
         var spec = group.getSpec();
         return spec.nodes() == null
-                ? Optional.ofNullable(group.getStatus()).map(ResourceGroupStatus::owners).orElse(List.of()).stream()
-                        .map(OwnerStatus::node).toList()
+                ? group.owners().stream().map(OwnerStatus::node).toList()
                 : Stream.concat(spec.nodes().stream(), voters(Optional.ofNullable(spec.quorum())).stream()).toList();
     }
 

@@ -41,6 +41,11 @@ public class ResourceGroup extends CustomResource<ResourceGroupSpec, ResourceGro
 
     private static final long serialVersionUID = 1L;
 
+    /** Returns the owners in the status, or none if there is no status yet. */
+    public List<OwnerStatus> owners() {
+        return Optional.ofNullable(getStatus()).map(ResourceGroupStatus::owners).orElse(List.of());
+    }
+
     /** Returns the conditions in the status, or none if there is no status yet. */
     public List<Condition> conditions() {
         return Optional.ofNullable(getStatus()).map(ResourceGroupStatus::conditions).orElse(List.of());
