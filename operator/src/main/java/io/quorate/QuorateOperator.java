@@ -87,15 +87,10 @@ public final class QuorateOperator implements AutoCloseable {
     private volatile boolean leads;
 
     public QuorateOperator(KubernetesClient client, Settings settings) {
-        this(client, settings, Clock.systemUTC());
+        this(client, settings, Clock.systemUTC(), Optional.empty());
     }
 
-    /** @param clock the time that is written; safety never rests on it */
-    public QuorateOperator(KubernetesClient client, Settings settings, Clock clock) {
-        this(client, settings, clock, Optional.empty());
-    }
-
-    /** @param agents is told of each group that was looked at */
+    /** @param clock gives the timestamps that are written; safety never rests on it */
     public QuorateOperator(KubernetesClient client, Settings settings, Clock clock, Optional<AgentRegistry> agents) {
         namespace = settings.namespace();
         lease = settings.leaseName().map(name -> new LeaderLeaseMonitor(client, settings.namespace(), name, identity));

@@ -26,11 +26,6 @@ public final class Events {
     private final Clock clock;
     private final Executor writer;
 
-    /** Each is written before the next thing is done. */
-    public Events(Api api, Clock clock) {
-        this(api, clock, Runnable::run);
-    }
-
     /** @param writer writes them, in order: nothing waits for them */
     public Events(Api api, Clock clock, Executor writer) {
         this.api = api;

@@ -29,7 +29,7 @@ class EventsTest {
 
     @BeforeEach
     void captureTheLog() {
-        events = new Events(new KubernetesApi(client, "quorate-system"), Clock.systemUTC());
+        events = new Events(new KubernetesApi(client, "quorate-system"), Clock.systemUTC(), Runnable::run);
         logger.setLevel(Level.INFO);
         logger.setFilter(entry -> {
             logged.add(entry.getMessage());

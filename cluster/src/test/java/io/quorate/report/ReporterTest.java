@@ -39,7 +39,7 @@ class ReporterTest {
     @BeforeEach
     void declared() {
         var api = new KubernetesApi(client, "quorate-system");
-        reporter = new Reporter(api, Clock.systemUTC(), new Events(api, Clock.systemUTC()));
+        reporter = new Reporter(api, Clock.systemUTC(), new Events(api, Clock.systemUTC(), Runnable::run));
         client.resource(Manifests.read("""
                 apiVersion: quorate.io/v1alpha1
                 kind: ResourceGroup

@@ -38,7 +38,7 @@ class FencingMethodReconcilerTest {
     private final FencingMethodReconciler methods = new FencingMethodReconciler(api,
             new FenceActor(api, "quorate-system", Set::of),
             new Events((Api) Proxy.newProxyInstance(Api.class.getClassLoader(), new Class<?>[]{Api.class},
-                    (proxy, method, arguments) -> null), clock),
+                    (proxy, method, arguments) -> null), clock, Runnable::run),
             clock, "quorate-system", () -> nodes, context -> null);
 
     @Test

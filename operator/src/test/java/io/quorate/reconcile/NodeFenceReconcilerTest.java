@@ -96,7 +96,7 @@ class NodeFenceReconcilerTest {
                         arguments) -> method.getName().equals("create") ? events.add((Event) arguments[0]) : null);
         return new NodeFenceReconciler(api, new FenceReading(api, clock, heartbeats, Duration.ofSeconds(20),
                 brake), new FenceActor(api, "quorate-system", Set::of),
-                new Events(untold, clock), clock, "quorate-system", () -> told);
+                new Events(untold, clock, Runnable::run), clock, "quorate-system", () -> told);
     }
 
     @Test

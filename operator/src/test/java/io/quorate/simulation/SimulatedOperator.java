@@ -96,7 +96,7 @@ final class SimulatedOperator {
         var observer = new Observer(connection, clock, heartbeats, groupRecords, nodeRecords, Set.of(Shapes.KUBELET),
                 DOWN_AFTER, informers::hasRelocations, informers::remediation, agents, SharedVolumes.DEFAULT);
         var actor = new Actor(connection, groupRecords, nodeRecords, World.SYSTEM, clock, agents);
-        var events = new Events(connection, clock);
+        var events = new Events(connection, clock, Runnable::run);
         var reporter = new Reporter(connection, clock, events);
         fences = new NodeFenceReconciler(connection, new FenceReading(connection, clock, heartbeats, DOWN_AFTER,
                 new BrakeReading(100, List::of)),

@@ -85,7 +85,8 @@ class EventSourcesTest {
         var api = new KubernetesApi(client, "quorate-system");
         sources = new EventSources(client, Settings.from(Map.of()),
                 new Heartbeats(System::nanoTime, Duration.ofSeconds(20), Duration.ZERO),
-                new Events(api, Clock.systemUTC()), new ClusterRecords(api, "quorate-system", Clock.systemUTC()));
+                new Events(api, Clock.systemUTC(), Runnable::run),
+                new ClusterRecords(api, "quorate-system", Clock.systemUTC()));
         create(ResourceGroup.class, "db", "nodes: [w1]");
         create(ResourceGroup.class, "cache", "nodes: [w1], constraints: {sameNode: [{group: db}]}");
         operator = new Operator(o -> o.withKubernetesClient(client).withCloseClientOnStop(false));

@@ -51,7 +51,8 @@ class OrphanPodsTest {
 
     @BeforeEach
     void strays() {
-        strays = new OrphanPods(new Events(new KubernetesApi(client, "quorate-system"), Clock.systemUTC()), patience);
+        strays = new OrphanPods(
+                new Events(new KubernetesApi(client, "quorate-system"), Clock.systemUTC(), Runnable::run), patience);
     }
 
     @AfterEach

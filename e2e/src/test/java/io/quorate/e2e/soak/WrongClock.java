@@ -21,7 +21,7 @@ final class WrongClock {
                 Set.of("kubelet", "kwok"), SharedVolumes.DEFAULT);
         var clock = Clock.offset(Clock.systemUTC(), Duration.ofSeconds(Long.parseLong(args[2])));
         try (var client = Connection.to(Config.autoConfigure(null)).build();
-                var operator = new QuorateOperator(client, settings, clock)) {
+                var operator = new QuorateOperator(client, settings, clock, Optional.empty())) {
             operator.start();
             operator.awaitEnd();
         }

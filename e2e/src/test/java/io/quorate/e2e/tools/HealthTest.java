@@ -198,7 +198,8 @@ class HealthTest {
             BiConsumer<Reporter, T> report) {
         return healthAfter(plane, manifest, kind, (operator, object) -> {
             var api = new KubernetesApi(operator, Cluster.INSTALLED);
-            report.accept(new Reporter(api, Clock.systemUTC(), new Events(api, Clock.systemUTC())), object);
+            report.accept(new Reporter(api, Clock.systemUTC(), new Events(api, Clock.systemUTC(), Runnable::run)),
+                    object);
         });
     }
 
