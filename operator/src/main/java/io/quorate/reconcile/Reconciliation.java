@@ -145,7 +145,7 @@ public final class Reconciliation {
     private boolean isSafeOnStaleData(Evaluation cached) {
         var plan = cached.plan();
         var state = cached.observation().state();
-        var lacksRecord = state.recorded() instanceof Recorded.Absent && state.shownEpoch() > 0;
+        var lacksRecord = state.recorded() instanceof Recorded.Absent && plan.report().epoch() > 0;
         return !plan.released() && !lacksRecord
                 && plan.steps().stream().allMatch(s -> s instanceof Step.WriteRecord w && w.change() == Change.Started)
                 && (plan.report().condition(ConditionType.Suspended).answer() != Report.Answer.TRUE

@@ -51,6 +51,8 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.api.Timeout;
 
 /** The fixture is a group with one owner that waits for its first pod. */
@@ -373,15 +375,21 @@ class ReconciliationTest {
         assertThat(nextPlan().observation().state().pods()).hasSize(2);
     }
 
-    @Test
-    void a_group_whose_record_is_missing_from_the_cache_is_read_live() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void a_group_whose_record_is_missing_from_the_cache_is_read_live(int epochInStatus) {
         client.resource(group()).delete();
         client.resource(
                 Manifests.read("{metadata: {namespace: shop, name: db}, spec: {owners: {count: 3, selector: {}}}}",
                         ResourceGroup.class))
                 .create();
-        setStatus("{epoch: 1}");
+        setStatus("{epoch: " + epochInStatus + "}");
         pod("db-0");
+        if (epochInStatus == 0) {
+            var uid = client.resource(group()).get().getMetadata().getUid();
+            client.pods().inNamespace("shop").withName("db-0").edit(pod -> pod.edit().editMetadata()
+                    .addToAnnotations(Names.EPOCH, "1").addToAnnotations(Names.GROUP_UID, uid).endMetadata().build());
+        }
         var record = client.configMaps().inNamespace("shop").withName(GroupRecords.name("db"));
         record.edit(map -> map.edit().editMetadata().withFinalizers(List.of()).endMetadata().build());
         record.delete();

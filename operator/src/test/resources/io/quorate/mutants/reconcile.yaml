@@ -44,3 +44,4 @@
 - {rule: a cached plan needs the record of a group that has an epoch, file: reconcile/Reconciliation.java, find: "&& !lacksRecord", replace: ""}
 - {rule: a group that is under way overtakes idle groups, file: reconcile/Reconciliation.java, find: "tracked.sinceLastStep().isPresent()", replace: "false"}
 - {rule: a group that is ready is no longer under way, file: reconcile/Reconciliation.java, find: "tracked.onReady();", replace: ""}
+- {rule: the epoch of a pod also shows that the record is missing from the cache, file: reconcile/Reconciliation.java, find: "plan.report().epoch() > 0", replace: "state.shownEpoch() > 0"}
