@@ -1,5 +1,7 @@
 package io.quorate.reconcile;
 
+import io.micrometer.core.instrument.Metrics;
+import io.micrometer.core.instrument.Timer;
 import io.quorate.act.Actor;
 import io.quorate.agents.AgentRegistry;
 import io.quorate.api.v1alpha1.ResourceGroup;
@@ -21,6 +23,9 @@ public final class GroupLoop {
 
     private static final Logger LOG = LoggerFactory.getLogger(GroupLoop.class);
 
+    final Timer planTimer = Timer.builder("quorate.plan")
+            .description("Time taken to compute one plan for a group, excluding API requests.")
+            .register(Metrics.globalRegistry);
     final SharedReads reads;
     final Observer observer;
     final Actor actor;

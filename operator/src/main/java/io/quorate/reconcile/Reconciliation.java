@@ -1,7 +1,5 @@
 package io.quorate.reconcile;
 
-import io.micrometer.core.instrument.Metrics;
-import io.micrometer.core.instrument.Timer;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.core.Planner;
 import io.quorate.core.report.ConditionType;
@@ -37,9 +35,6 @@ public final class Reconciliation {
     private static final int MAX_PLANS = 32;
     private static final Done UNFINISHED = new Done(Outcome.UNFINISHED, Optional.of(Duration.ofMillis(200)));
     private static final Duration DELETION_POLL_INTERVAL = Duration.ofSeconds(15);
-    private static final Timer PLAN_TIMER = Timer.builder("quorate.plan")
-            .description("Time taken to compute one plan for a group, excluding API requests.")
-            .register(Metrics.globalRegistry);
 
     private record StepFailure(Step step, ApiException error) {}
 
@@ -174,7 +169,7 @@ public final class Reconciliation {
         var api = loop.reads.api(tracked.cache);
         var optional = new OptionalReads(tracked.failures.isPersistent());
         return loop.observer.observe(api, group.getMetadata().getNamespace(), group.getMetadata().getName(), optional)
-                .map(seen -> new Evaluation(seen, PLAN_TIMER.record(() -> Planner.plan(seen.state(), skipped)), api,
+                .map(seen -> new Evaluation(seen, loop.planTimer.record(() -> Planner.plan(seen.state(), skipped)), api,
                         optional.error()));
     }
 
