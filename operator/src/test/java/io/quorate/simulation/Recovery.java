@@ -148,6 +148,11 @@ final class Recovery {
             world.cordon(node, false);
             if (off) {
                 broken.add(node);
+                // A replaced machine of that name would otherwise keep voting for a node that counts as off.
+                world.former.stream().filter(m -> m.node.equals(node)).forEach(m -> {
+                    m.sends = false;
+                    m.apartUntil = Long.MAX_VALUE;
+                });
             }
             // Another machine of that name may run on, cut off: then nobody may say that the node is off.
             var allOff = world.everywhere().noneMatch(m -> m.node.equals(node) && m.powered);
