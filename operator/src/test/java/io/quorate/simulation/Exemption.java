@@ -8,6 +8,8 @@ enum Exemption {
     OTHER_GROUPS_CHANGED_CHOICE,
     /** The agent of the chosen node had not reached the operator at the time of the promise. */
     AGENT_RETURNED,
+    /** The chosen node had failed repeatedly, and the time for which others are preferred ended during the failover. */
+    FLAPPING_ENDED,
     /** Pods of other groups took or freed capacity. They are polled only while a group waits for capacity. */
     UNWATCHED_CAPACITY,
     /** The agents have not found the operator yet, so no report can trigger it. */

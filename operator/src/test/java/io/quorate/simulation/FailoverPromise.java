@@ -1,8 +1,11 @@
 package io.quorate.simulation;
 
-import io.quorate.core.reason.Reason;
+import io.quorate.core.record.NodeRecord;
 import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
+import io.quorate.record.NodeRecords;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.TreeMap;
@@ -16,6 +19,7 @@ final class FailoverPromise {
     private final World world;
     private final SimulatedOperator operator;
     private final Runnable round;
+    private final Instant promisedAt;
     /** The nodes whose agent is not connected to the operator at the time of the promises. */
     private final List<String> withoutAgent;
 
@@ -24,6 +28,7 @@ final class FailoverPromise {
         this.world = world;
         this.operator = operator;
         this.round = round;
+        promisedAt = operator.clock.instant();
         withoutAgent = world.machines.values().stream()
                 .filter(m -> world.agents.installed() && !(m.hasAgent() && m.agent.isConnectedTo(operator)))
                 .map(m -> m.node).toList();
@@ -85,12 +90,24 @@ final class FailoverPromise {
             world.exemptions.add(Exemption.AGENT_RETURNED);
             return;
         }
+        if (hasFlappingEnded(chosen)) {
+            world.exemptions.add(Exemption.FLAPPING_ENDED);
+            return;
+        }
         // The cluster must justify the choice, and the promise must have warned of it.
         Judge.hold(
                 others.favour(group, chosen, promise.nextNode().orElseThrow())
                         && message(promise).contains("may choose another owner"),
                 () -> "6 (progress): " + group + " promised '" + message(promise) + "', but runs on " + chosen);
         world.exemptions.add(Exemption.OTHER_GROUPS_CHANGED_CHOICE);
+    }
+
+    /** A node ranks last for five minutes after its third loss, and for twice as long after each further one. */
+    private boolean hasFlappingEnded(String node) {
+        return NodeRecords.parse(world.server.maps.get("node-" + node)).map(NodeRecord::losses)
+                .filter(losses -> losses.size() >= 3)
+                .map(losses -> losses.getLast().plus(Duration.ofMinutes(5L << (losses.size() - 3))))
+                .filter(end -> end.isAfter(promisedAt) && !end.isAfter(operator.clock.instant())).isPresent();
     }
 
     private static String message(Report report) {

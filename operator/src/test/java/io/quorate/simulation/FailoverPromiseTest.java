@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.v1alpha1.RunPolicy;
 import io.quorate.core.record.Claim;
+import io.quorate.record.NodeRecords;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +101,25 @@ class FailoverPromiseTest {
         check(withAgents, () -> withAgents.world.agents.heal(preferred));
 
         assertThat(withAgents.world.exemptions).containsExactly(Exemption.AGENT_RETURNED);
+    }
+
+    @Test
+    void a_node_that_stops_counting_as_flapping_may_change_the_choice() {
+        cluster.start("db", DB, 1);
+        for (var losses = 0; losses < 3; losses++) {
+            world.machines.get("n2").power(false);
+            cluster.advance(40);
+            world.machines.get("n2").power(true);
+            cluster.advance(40);
+        }
+        var lastLoss = NodeRecords.parse(world.server.maps.get("node-n2")).orElseThrow().losses().getLast();
+        cluster.advance(295 - (int) lastLoss.until(cluster.operator.clock.instant()).toSeconds());
+        assertThat(cluster.operator.report("db").nextNode()).contains("n3");
+
+        check(cluster, () -> {});
+
+        assertThat(world.judge.record("db").held()).map(Claim::node).contains("n2");
+        assertThat(world.exemptions).containsExactly(Exemption.FLAPPING_ENDED);
     }
 
     /** @param afterLoss runs once, right after the node has lost power */
