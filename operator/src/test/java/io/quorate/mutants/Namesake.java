@@ -2,6 +2,7 @@ package io.quorate.mutants;
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.platform.engine.CancellationToken;
@@ -17,18 +18,23 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 /** The test that has the name of a class: what guards its rules first of all, and in no time. */
 final class Namesake {
 
-    /** Classes that have no test of their own, and the class whose test covers them. */
-    private static final Map<String, String> TESTED_THROUGH = Map.of("io.quorate.observe.GroupPodReader",
-            "io.quorate.observe.Observer");
+    /** The classes whose tests have other names, or are split into several classes. The tests are in the same package. */
+    private static final Map<String, List<String>> TESTS = Map.of(
+            "GroupPodReader", List.of("ObserverTest"),
+            "Reconciliation", List.of("ReconciliationTest", "ReconciliationErrorsTest", "ReconciliationPermitsTest"),
+            "AgentRegistry", List.of("AgentRegistryTest", "AgentRegistryPollTest", "AgentRegistryVotersTest",
+                    "AgentRegistryIsolationTest"));
 
     private Namesake() {}
 
-    private static String testOf(String className) {
-        return TESTED_THROUGH.getOrDefault(className, className) + "Test";
+    private static List<String> testsOf(String className) {
+        var prefix = className.substring(0, className.lastIndexOf('.') + 1);
+        var name = className.substring(prefix.length());
+        return TESTS.getOrDefault(name, List.of(name + "Test")).stream().map(prefix::concat).toList();
     }
 
     static boolean there(String className) {
-        return Namesake.class.getResource("/" + testOf(className).replace('.', '/') + ".class") != null;
+        return Namesake.class.getResource("/" + testsOf(className).getFirst().replace('.', '/') + ".class") != null;
     }
 
     /** The first situation that is not as it ought to be; nothing if there is no such test. */
@@ -47,11 +53,11 @@ final class Namesake {
             }
         };
         LauncherFactory.create().execute(LauncherExecutionRequestBuilder.request(LauncherDiscoveryRequestBuilder
-                .request().selectors(selectClass(classes, testOf(className)))
+                .request().selectors(testsOf(className).stream().map(test -> selectClass(classes, test)).toList())
                 .filters(EngineFilter.includeEngines("junit-jupiter")).build())
                 .listeners(summary, firstFailure).cancellationToken(enough).build());
         if (summary.getSummary().getTestsSucceededCount() + summary.getSummary().getTotalFailureCount() == 0) {
-            throw new IllegalStateException(testOf(className) + " says nothing");
+            throw new IllegalStateException(testsOf(className) + " says nothing");
         }
         return summary.getSummary().getFailures().stream().findFirst()
                 .map(f -> f.getTestIdentifier().getLegacyReportingName() + ": " + f.getException());
