@@ -55,6 +55,21 @@ class AgentRegistryIsolationTest extends AgentRegistryFixture {
         assertThat(reconcile(moved).availability().isolatedNodes()).isEmpty();
     }
 
+    @Test
+    void second_isolation_of_a_node_that_never_synced_has_its_own_timeout() {
+        var withVotes = AssignmentPlannerTest.RUNNING + "  votes: [db-0]";
+        var moved = AssignmentPlannerTest.RUNNING.replace("epoch: 2", "epoch: 3").replace("held w1", "held w2");
+        reconcile(moved);
+        for (var isolation = 1; isolation <= 2; isolation++) {
+            now = now.plusSeconds(120);
+            assertThat(reconcile(moved).availability().isolatedNodes()).isEmpty();
+            Stream.of(2, 3).forEach(n -> sync(n, List.of(voterState(true, 0))));
+            reconcile(withVotes);
+
+            assertThat(reconcile(moved).availability().isolatedNodes()).containsExactly("w1");
+        }
+    }
+
     /** Free votes that were reported before the node got its lease are stale. */
     @Test
     void node_that_has_just_obtained_its_lease_is_not_isolated() {

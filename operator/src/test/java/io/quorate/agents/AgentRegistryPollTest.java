@@ -76,6 +76,16 @@ class AgentRegistryPollTest extends AgentRegistryFixture {
     }
 
     @Test
+    void former_voter_that_no_longer_knows_the_group_keeps_its_long_poll_during_a_suspected_partition() {
+        reconcile(AssignmentPlannerTest.RUNNING.replace("w3]}", "w4]}"));
+        sync(3);
+        sync(1, List.of(partitionedHolderState()));
+
+        assertThat(registry.pollTimeout("w2", Duration.ofSeconds(5))).hasSeconds(1);
+        assertThat(registry.pollTimeout("w3", Duration.ofSeconds(5))).hasSeconds(5);
+    }
+
+    @Test
     void former_owner_that_still_votes_syncs_every_second_during_a_suspected_partition() {
         reconcile(AssignmentPlannerTest.RUNNING.replace("w3]}", "w4]}"));
         sync(3, List.of(voterState(false, 0)));
