@@ -9,6 +9,7 @@ import io.quorate.core.step.Change;
 import io.quorate.core.step.FailedSteps;
 import io.quorate.core.step.Step;
 import io.quorate.observe.OptionalReads;
+import io.quorate.observe.policy.Declarations;
 import io.quorate.port.ApiException;
 import io.quorate.port.cache.ReadMode;
 import io.quorate.reconcile.Progress.Done;
@@ -198,13 +199,13 @@ public final class Reconciliation {
         return new Progress.Stepped(step, false);
     }
 
-    /** If a pool's record is lost, the status must supply its owners as well as its epoch, so the first status is a complete one. */
+    /** A lost record is rebuilt from the group's epoch and owners, so the epoch is never published beside outdated owners. */
     private boolean take(Step step) {
         var seen = current.observation();
-        return step instanceof Step.ShowEpoch && seen.state().declared().pool().isPresent()
-                && seen.group().owners().isEmpty()
-                        ? writeStatus().outcome() == Outcome.SETTLED
-                        : loop.actor.using(current.api()).take(step, seen);
+        var ownersShown = Declarations.owners(seen.group()).equals(seen.state().declared().nodes());
+        return step instanceof Step.ShowEpoch && !ownersShown
+                ? writeStatus().outcome() == Outcome.SETTLED
+                : loop.actor.using(current.api()).take(step, seen);
     }
 
     private void skipOrThrow(StepFailure failure) {

@@ -18,17 +18,18 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 /** The test that has the name of a class: what guards its rules first of all, and in no time. */
 final class Namesake {
 
-    /** The classes whose tests have other names, or are split into several classes. The tests are in the same package. */
+    /** The classes whose tests have other names, or are split into several classes. */
     private static final Map<String, List<String>> TESTS = Map.of(
-            "GroupPodReader", List.of("ObserverTest"),
-            "Reconciliation", List.of("ReconciliationTest", "ReconciliationErrorsTest", "ReconciliationPermitsTest"),
-            "AgentRegistry", List.of("AgentRegistryTest", "AgentRegistryPollTest", "AgentRegistryVotersTest",
-                    "AgentRegistryIsolationTest"));
+            "observe.GroupPodReader", List.of("observe.ObserverTest"),
+            "reconcile.Reconciliation", List.of("reconcile.ReconciliationTest", "reconcile.ReconciliationErrorsTest",
+                    "reconcile.ReconciliationPermitsTest", "simulation.NodePoolCostTest"),
+            "agents.AgentRegistry", List.of("agents.AgentRegistryTest", "agents.AgentRegistryPollTest",
+                    "agents.AgentRegistryVotersTest", "agents.AgentRegistryIsolationTest"));
 
     private Namesake() {}
 
     private static List<String> testsOf(String className) {
-        var prefix = className.substring(0, className.lastIndexOf('.') + 1);
+        var prefix = "io.quorate.";
         var name = className.substring(prefix.length());
         return TESTS.getOrDefault(name, List.of(name + "Test")).stream().map(prefix::concat).toList();
     }

@@ -7,6 +7,8 @@ import io.quorate.api.v1alpha1.FailoverSpec;
 import io.quorate.api.v1alpha1.OnLoss;
 import io.quorate.api.v1alpha1.QuorumSpec;
 import io.quorate.api.v1alpha1.ResourceGroupSpec;
+import io.quorate.api.v1alpha1.RunPolicy;
+import io.quorate.observe.policy.Declarations;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -99,6 +101,25 @@ class NodePoolCostTest {
 
         assertThat(shownEpoch("new")).isOne();
         assertThat(world.server.groups.get("new").getStatus().owners()).hasSize(3);
+    }
+
+    @Test
+    void the_status_lists_a_new_owner_before_the_next_pod_can_run() {
+        world.buy("n4");
+        cluster.advance(30);
+        world.groups.run("db", RunPolicy.Stopped);
+        cluster.advance(30);
+        // The operator is cut off between the replacement and its status.
+        cluster.failing = _ -> world.judge.record("db").owners().contains("n4");
+        world.cordon(standby(), true);
+        cluster.advance(2);
+
+        cluster.failing = _ -> shownEpoch("db") > 1;
+        world.groups.run("db", RunPolicy.Always);
+        cluster.advance(20);
+
+        assertThat(shownEpoch("db")).isEqualTo(2);
+        assertThat(Declarations.owners(world.server.groups.get("db"))).contains("n4");
     }
 
     private long shownEpoch(String group) {
