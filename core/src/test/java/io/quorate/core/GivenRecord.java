@@ -89,7 +89,7 @@ final class GivenRecord {
     /**
      * {@code db-0 on n1}; then, after commas: {@code resource db}, {@code epoch 2}, {@code found}, {@code for 5m},
      * {@code unready} (never seen ready), {@code restarts 2}, {@code stopping in boot 1}, {@code stopped by X}, {@code just stopped},
-     * {@code unproven} (stopped, and nothing says why), {@code of an unknown machine}.
+     * {@code unproven} (stopped, and nothing says why), {@code of an unknown machine}, {@code boot 2}.
      */
     private static Instance instance(long epoch, String text) {
         var parts = List.of(text.split(", "));
@@ -124,6 +124,7 @@ final class GivenRecord {
                         Instance.State.STOPPED, i.since(), i.readyAt(), i.restarts(), i.deletedAt(), i.bootAtDelete(),
                         i.evidence());
             case "of" -> i.boundTo(i.node(), new Machine("", "", "", "", ""));
+            case "boot" -> i.boundTo(i.node(), Given.machine(i.node(), "", "", last));
             case "restarts" -> i.restarted(Integer.parseInt(last));
             case "stopping" -> i.stopping(Given.EARLIER, "boot-" + last);
             case "just" -> i.stopped(new Evidence(Evidence.Kind.StopProof, "", Given.NOW.minusSeconds(1)));

@@ -46,11 +46,12 @@ public final class RecordUpdate {
             if (!voted.equals(known)) {
                 return List.of(VotingRecordUpdates.writeStep(s, next));
             }
+            // A start may be recorded from stale caches, so its write must change nothing but readiness.
             return known.equals(counted)
                     ? write(next, Change.Rebooted,
                             "Node " + next.held().map(Claim::node).orElse("")
                                     + " has rebooted. The group keeps its claim on the node.")
-                    : write(next, Change.Started, ready(s.record(), known));
+                    : write(known, Change.Started, ready(s.record(), known));
         });
     }
 
