@@ -162,3 +162,4 @@
 - {rule: what fails moves the group only where somebody can follow, file: core/rules/WorkloadFailure.java, find: "return ClaimReview.inTheWay(s)", replace: "return Optional.<Refusal>empty()"}
 - {rule: a scheduler that has just started is not believed at once, file: core/rules/WorkloadFailure.java, find: "refused(s, i).filter(t -> !t.isAfter(s.state().now())).isPresent())", replace: "refused(s, i).isPresent())"}
 - {rule: the write of a start records only readiness, file: core/rules/RecordUpdate.java, find: "write(known, Change.Started", replace: "write(next, Change.Started"}
+- {rule: a record always lists an owner, file: core/rules/Rebuild.java, find: "s.list().isEmpty()", replace: "false"}

@@ -62,7 +62,11 @@ public final class Rebuild {
             instances.add(found.map(i -> i.adopted(shown, s.state().now())).orElseGet(
                     () -> pod.admitted(node, UngatedPods.machine(s, node), shown, s.state().now())));
         }
-        var merged = new GroupRecord(epoch, s.list(), Optional.empty(), s.state().now(),
+        // A record needs owners, and a pool can be deleted before it has any.
+        var owners = s.list().isEmpty()
+                ? s.state().pods().stream().flatMap(pod -> pod.node().stream()).distinct().toList()
+                : s.list();
+        var merged = new GroupRecord(epoch, owners, Optional.empty(), s.state().now(),
                 instances, before.workloads(), before.failures(), before.avoided(), before.history(), Optional.empty(),
                 before.finished());
         var unsettled = merged.unsettled().stream().filter(i -> !i.ungated()).toList();
