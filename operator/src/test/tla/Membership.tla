@@ -36,7 +36,7 @@ Init ==
 
 Up == {n \in Nodes : node[n] = "up"}
 Quorate(list) == 2 * Cardinality(list \cap Up) > Cardinality(list)
-(* [Vacancy.isInUse] *)
+(* [GroupRecord.uses] *)
 Removable == IF On("an owner in use stays") THEN rec.owners \ rec.used ELSE rec.owners
 (* Candidates are alike, so the lowest ones are taken. Pools do not reuse names. *)
 Candidates(count) ==

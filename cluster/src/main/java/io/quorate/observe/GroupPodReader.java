@@ -2,7 +2,6 @@ package io.quorate.observe;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.Names;
-import io.quorate.core.record.Evidence;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Workload;
 import io.quorate.core.spec.Declaration;
@@ -19,7 +18,6 @@ import io.quorate.port.objects.Attachments;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,15 +132,8 @@ final class GroupPodReader {
                             ? workloads.first(declared.namespace(), declared.name(), r.name(),
                                     api.cachedWorkloads(declared.namespace(), declared.name()))
                             : workloads.of(declared.namespace(), declared.name(), r.name(), own, last,
-                                    stopped(record, r.name()), record.finished().containsKey(r.name()));
+                                    record.lastStop(r.name()), record.finished().containsKey(r.name()));
                 }));
-    }
-
-    /** When the last instance of a resource had stopped. */
-    private static Instant stopped(GroupRecord record, String resource) {
-        return record.instances().stream().filter(i -> i.resource().equals(resource))
-                .flatMap(i -> i.evidence().stream()).map(Evidence::time).max(Comparator.naturalOrder())
-                .orElse(record.since());
     }
 
     /**

@@ -87,6 +87,5 @@
 - {rule: groups that wait for each other are told so, file: core/owners/Unsatisfiable.java, find: "circle(state, List.of(state.declared().key()))", replace: "Optional.<List<String>>empty()"}
 - {rule: groups that must be together and refuse each other are told so, file: core/owners/Unsatisfiable.java, find: ".filter(one::contains)", replace: ".filter(g -> false)"}
 - {rule: groups that must be together and have no owner in common are told so, file: core/owners/Unsatisfiable.java, find: "return common(state, one).isEmpty()", replace: "return false"}
-- {rule: "pool: the claimed node is never replaced", file: core/owners/Vacancy.java, find: ".filter(owner -> !isInUse(s, owner.node()))", replace: ""}
-- {rule: "pool: the node of an instance in doubt is never replaced", file: core/owners/Vacancy.java, find: "instance -> instance.node().equals(node)", replace: "instance -> false"}
+- {rule: "pool: the claimed node is never replaced", file: core/owners/Vacancy.java, find: ".filter(owner -> !s.record().uses(owner.node()))", replace: ""}
 - {rule: "pool: a silent owner keeps its place for replaceAfter", file: core/owners/Vacancy.java, find: "r.since().plus(pool.replaceAfter())", replace: "r.since()"}

@@ -7,10 +7,9 @@ import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.RollingUpdateStatefulSetStrategy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetOrdinals;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
+import io.quorate.port.objects.PodTemplates;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,17 +22,12 @@ final class TemplatePods {
     /** Returns empty if the workload creates no pod, or may create it from an earlier template. */
     static Optional<Pod> next(HasMetadata workload) {
         return switch (workload) {
-            case StatefulSet set when partition(set) == 0 ->
+            case StatefulSet set when PodTemplates.partition(set) == 0 ->
                 pod(set, set.getSpec().getReplicas(), set.getSpec().getTemplate()).map(pod -> withClaims(pod, set));
             case Deployment deployment when !Boolean.TRUE.equals(deployment.getSpec().getPaused()) ->
                 pod(deployment, deployment.getSpec().getReplicas(), deployment.getSpec().getTemplate());
             default -> Optional.empty();
         };
-    }
-
-    private static int partition(StatefulSet set) {
-        return Optional.ofNullable(set.getSpec().getUpdateStrategy()).map(StatefulSetUpdateStrategy::getRollingUpdate)
-                .map(RollingUpdateStatefulSetStrategy::getPartition).orElse(0);
     }
 
     /** The pod shares its containers with the template, so callers must not modify it. */

@@ -3,10 +3,8 @@ package io.quorate.observe.workload;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
-import io.fabric8.kubernetes.api.model.apps.RollingUpdateStatefulSetStrategy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.port.objects.PodTemplates;
 import java.util.List;
@@ -46,23 +44,21 @@ final class HeldRollout {
      * permission to read earlier revisions, but a pod that was gated proves that its template had the label.
      */
     static Optional<String> problem(StatefulSet set, List<Pod> pods) {
-        return revision(set).isEmpty() && partition(set) > 0 && !pods.stream().allMatch(PodReading::wasGated)
-                ? Optional.of("StatefulSet " + set.getMetadata().getName()
-                        + ": spec.updateStrategy.rollingUpdate.partition is " + partition(set) + CONSEQUENCE
-                        + "set updateStrategy: {type: OnDelete, rollingUpdate: null}, which does not restart the pod")
-                : Optional.empty();
+        return revision(set).isEmpty() && PodTemplates.partition(set) > 0
+                && !pods.stream().allMatch(PodReading::wasGated)
+                        ? Optional.of("StatefulSet " + set.getMetadata().getName()
+                                + ": spec.updateStrategy.rollingUpdate.partition is " + PodTemplates.partition(set)
+                                + CONSEQUENCE
+                                + "set updateStrategy: {type: OnDelete, rollingUpdate: null}, which does not restart the pod")
+                        : Optional.empty();
     }
 
     /** Returns the StatefulSet's newest revision, if the status is current and the next pod would use that revision. */
     static Optional<String> revision(StatefulSet set) {
         return Optional.ofNullable(set.getStatus())
                 .filter(s -> Objects.equals(s.getObservedGeneration(), set.getMetadata().getGeneration()))
-                .filter(s -> partition(set) == 0 || Objects.equals(s.getCurrentRevision(), s.getUpdateRevision()))
+                .filter(s -> PodTemplates.partition(set) == 0
+                        || Objects.equals(s.getCurrentRevision(), s.getUpdateRevision()))
                 .map(StatefulSetStatus::getUpdateRevision);
-    }
-
-    private static int partition(StatefulSet set) {
-        return Optional.ofNullable(set.getSpec().getUpdateStrategy()).map(StatefulSetUpdateStrategy::getRollingUpdate)
-                .map(RollingUpdateStatefulSetStrategy::getPartition).orElse(0);
     }
 }

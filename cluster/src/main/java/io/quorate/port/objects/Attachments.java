@@ -2,10 +2,8 @@ package io.quorate.port.objects;
 
 import io.fabric8.kubernetes.api.model.CSIPersistentVolumeSource;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimVolumeSource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
-import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.port.Api;
@@ -22,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Finds and deletes VolumeAttachments. They represent CSI volumes that the storage system attaches to a node and can detach
@@ -57,7 +54,7 @@ public final class Attachments {
      * is not frozen. Volumes that no node may write are left alone too: other claims may refer to the same disk.
      */
     public static void detachAll(Api api, Pod pod) {
-        var claims = new HashSet<>(claimNames(pod).toList());
+        var claims = new HashSet<>(ClaimedVolumes.names(pod).toList());
         if (claims.isEmpty()) {
             return;
         }
@@ -96,7 +93,7 @@ public final class Attachments {
                 .filter(p -> Objects.equals(p.getSpec().getNodeName(), pod.getSpec().getNodeName()))
                 .filter(p -> !p.getMetadata().getUid().equals(pod.getMetadata().getUid()) && !inSameGroup(p, pod)
                         && !hasTerminated(p))
-                .flatMap(Attachments::claimNames).toList();
+                .flatMap(ClaimedVolumes::names).toList();
     }
 
     /** A pod that has the group's label but no agent volume is never frozen, so it counts as another pod. */
@@ -109,11 +106,6 @@ public final class Attachments {
     private static boolean hasTerminated(Pod pod) {
         return Optional.ofNullable(pod.getStatus()).map(PodStatus::getPhase).filter(TERMINAL_PHASES::contains)
                 .isPresent();
-    }
-
-    private static Stream<String> claimNames(Pod pod) {
-        return pod.getSpec().getVolumes().stream().map(Volume::getPersistentVolumeClaim).filter(Objects::nonNull)
-                .map(PersistentVolumeClaimVolumeSource::getClaimName);
     }
 
     /** Computes the VolumeAttachment's name in the same way as kube-controller-manager. */

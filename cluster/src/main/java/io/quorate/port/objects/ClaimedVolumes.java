@@ -14,10 +14,13 @@ public final class ClaimedVolumes {
 
     private ClaimedVolumes() {}
 
-    public static Stream<PersistentVolumeClaim> claims(ApiReader api, Pod pod) {
+    static Stream<String> names(Pod pod) {
         return pod.getSpec().getVolumes().stream().map(Volume::getPersistentVolumeClaim).filter(Objects::nonNull)
-                .map(PersistentVolumeClaimVolumeSource::getClaimName)
-                .flatMap(c -> api.persistentVolumeClaim(pod.getMetadata().getNamespace(), c).stream());
+                .map(PersistentVolumeClaimVolumeSource::getClaimName);
+    }
+
+    public static Stream<PersistentVolumeClaim> claims(ApiReader api, Pod pod) {
+        return names(pod).flatMap(c -> api.persistentVolumeClaim(pod.getMetadata().getNamespace(), c).stream());
     }
 
     public static Stream<PersistentVolume> volumes(ApiReader api, Stream<PersistentVolumeClaim> claims) {

@@ -7,8 +7,10 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSetSpec;
+import io.fabric8.kubernetes.api.model.apps.RollingUpdateStatefulSetStrategy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -38,5 +40,11 @@ public final class PodTemplates {
     public static Optional<String> group(HasMetadata workload) {
         return of(workload).map(PodTemplateSpec::getMetadata).map(ObjectMeta::getLabels)
                 .map(l -> l.get(Names.GROUP_LABEL)).filter(g -> !g.isEmpty());
+    }
+
+    /** Returns the ordinal below which a StatefulSet creates pods from its previous template. */
+    public static int partition(StatefulSet set) {
+        return Optional.ofNullable(set.getSpec().getUpdateStrategy()).map(StatefulSetUpdateStrategy::getRollingUpdate)
+                .map(RollingUpdateStatefulSetStrategy::getPartition).orElse(0);
     }
 }

@@ -138,7 +138,7 @@ public final class OwnerSelection {
     private static List<String> dispensable(Situation s) {
         return Stream
                 .concat(Vacancy.of(s).stream().map(Vacancy::node),
-                        s.list().reversed().stream().filter(n -> !Vacancy.isInUse(s, n)))
+                        s.list().reversed().stream().filter(n -> !s.record().uses(n)))
                 .distinct().toList();
     }
 

@@ -59,7 +59,7 @@ public record SelectionStatus(boolean complete, Reason reason, String message) {
     }
 
     private static String deadlines(Situation s) {
-        return Sentences.join(s.list().stream().filter(n -> !Vacancy.isInUse(s, n)).flatMap(n -> Vacancy.deadline(s, n)
+        return Sentences.join(s.list().stream().filter(n -> !s.record().uses(n)).flatMap(n -> Vacancy.deadline(s, n)
                 .map(at -> "Owner " + n + " is replaced at " + at.truncatedTo(ChronoUnit.SECONDS)
                         + " unless it returns.")
                 .stream()).toList());

@@ -1,7 +1,6 @@
 package io.quorate.core.owners;
 
 import io.quorate.core.reason.Reason;
-import io.quorate.core.record.Lists;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.state.Agents;
 import io.quorate.core.state.NodeHealth;
@@ -30,14 +29,9 @@ public record Vacancy(String node, Cause cause) {
 
     /** Returns the vacancies, the most urgent first. An owner that is in use is none: replacing a node never proves a stop. */
     static List<Vacancy> of(Situation s) {
-        return s.owners().stream().filter(owner -> !isInUse(s, owner.node()))
+        return s.owners().stream().filter(owner -> !s.record().uses(owner.node()))
                 .flatMap(owner -> cause(s, owner).map(cause -> new Vacancy(owner.node(), cause)).stream())
                 .sorted(Comparator.comparing(Vacancy::cause)).toList();
-    }
-
-    static boolean isInUse(Situation s, String node) {
-        return s.record().held().filter(claim -> claim.node().equals(node)).isPresent()
-                || Lists.any(s.record().unsettled(), instance -> instance.node().equals(node));
     }
 
     private static Optional<Cause> cause(Situation s, Owner owner) {

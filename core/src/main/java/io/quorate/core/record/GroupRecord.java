@@ -3,6 +3,7 @@ package io.quorate.core.record;
 import io.quorate.core.voting.VotingConfig;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -196,5 +197,17 @@ public record GroupRecord(long epoch, List<String> owners, Optional<Claim> claim
     /** Returns the recorded voting config, if it belongs to the current epoch. */
     public Optional<VotingConfig> currentConfig() {
         return mandate.flatMap(VotingRecord::config).filter(config -> config.epoch() == epoch);
+    }
+
+    /** Returns whether the group claims the node, or may still run on it. */
+    public boolean uses(String node) {
+        return held().filter(c -> c.node().equals(node)).isPresent()
+                || Lists.any(unsettled(), i -> i.node().equals(node));
+    }
+
+    /** Returns when the resource's latest instance was proven stopped, or {@link #since} if none was. */
+    public Instant lastStop(String resource) {
+        return instances.stream().filter(i -> i.resource().equals(resource)).flatMap(i -> i.evidence().stream())
+                .map(Evidence::time).max(Comparator.naturalOrder()).orElse(since);
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.core.rules;
 
 import io.quorate.core.owners.Situation;
 import io.quorate.core.reason.Reason;
-import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.Sentences;
 import io.quorate.core.record.Workload;
@@ -13,7 +12,6 @@ import io.quorate.core.step.Refusal;
 import io.quorate.core.step.Step;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -120,9 +118,7 @@ public final class NextPod {
         if (!workload.isOpaque() || Lists.any(s.state().pods(), p -> p.resource().equals(resource.name()))) {
             return Optional.empty();
         }
-        var since = s.record().instances().stream().filter(i -> i.resource().equals(resource.name()))
-                .flatMap(i -> i.evidence().stream())
-                .map(Evidence::time).max(Comparator.naturalOrder()).orElse(s.record().since());
+        var since = s.record().lastStop(resource.name());
         return since.plus(CREATION_GRACE).isAfter(s.state().now())
                 ? Optional.empty()
                 : Optional.of(Refusal.of("Start", Reason.NoNextPod,

@@ -152,15 +152,10 @@ public final class NodeUpkeep {
     private static List<Step> withdrawals(Situation s, Collection<String> nodes, Predicate<String> listed) {
         var steps = new ArrayList<Step>();
         for (var name : nodes) {
-            s.state().node(name).record().filter(r -> !used(s, r.node()) && !moves(s, r))
+            s.state().node(name).record().filter(r -> !s.record().uses(r.node()) && !moves(s, r))
                     .flatMap(r -> withdrawal(s, r, listed.test(r.node()))).ifPresent(steps::add);
         }
         return steps;
-    }
-
-    private static boolean used(Situation s, String node) {
-        return s.record().held().filter(c -> c.node().equals(node)).isPresent()
-                || Lists.any(s.record().unsettled(), i -> i.node().equals(node));
     }
 
     /** What a lost node had allotted tells others whose room to leave free elsewhere, until the group has moved. */
