@@ -47,7 +47,10 @@ class PowerCutTest {
 
             both.until("the instance writes again", () -> !both.writes().last().equals(last.getFirst()));
             one.until("the pod waits for votes", () -> refusedMounts(cluster) > refusedBefore);
-            assertThat(both.writes().last().uid()).isEqualTo(last.getFirst().uid());
+            // The pod may be a new one, because Quorate does not wait for the kubelet's mount backoff after a reboot.
+            assertThat(both.writes().last().node()).isEqualTo(last.getFirst().node());
+            assertThat(both.writes().last().epoch()).isEqualTo(last.getFirst().epoch());
+            assertThat(both.writes().fouls()).isEmpty();
             assertThat(one.writes().last()).isEqualTo(last.get(1));
             assertThat(none.writes().last()).isEqualTo(last.get(2));
 
