@@ -40,3 +40,4 @@
 - {rule: who waits for a lost node and could start nowhere asks for a person, file: core/report/StalledCondition.java, find: ".or(() -> lost(s))", replace: ""}
 - {rule: nobody is asked for a place that others will make, file: core/report/StalledCondition.java, find: "|| !endsByItself(s)", replace: ""}
 - {rule: who may run nowhere until somebody changes something asks for a person, file: core/report/StalledCondition.java, find: ".or(() -> unplaced(s, hosts))", replace: ""}
+- {rule: the node of an instance is awaited even if it is no owner, file: core/report/RequeueAfter.java, find: "!s.list().contains(instance.node())", replace: "false"}

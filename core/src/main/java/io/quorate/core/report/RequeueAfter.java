@@ -140,6 +140,9 @@ public final class RequeueAfter {
 
     private void instances() {
         for (var instance : s.record().unsettled()) {
+            if (!s.list().contains(instance.node())) {
+                s.node(instance.node()).ifPresent(other -> node(other.name()));
+            }
             StartTimeout.deadline(s, instance).ifPresent(this::at);
             Unready.deadline(s, instance).ifPresent(this::at);
             StopOutlook.deadline(s, instance).ifPresent(this::at);
