@@ -10,6 +10,8 @@ enum Exemption {
     AGENT_RETURNED,
     /** The chosen node had failed repeatedly, and the time for which others are preferred ended during the failover. */
     FLAPPING_ENDED,
+    /** A failback fell due before the operator could notice the loss. */
+    FAILBACK_BEGAN,
     /** Pods of other groups took or freed capacity. They are polled only while a group waits for capacity. */
     UNWATCHED_CAPACITY,
     /** The agents have not found the operator yet, so no report can trigger it. */

@@ -1,5 +1,7 @@
 package io.quorate.simulation;
 
+import io.quorate.api.v1alpha1.FailbackKind;
+import io.quorate.core.record.Decision;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
@@ -94,12 +96,24 @@ final class FailoverPromise {
             world.exemptions.add(Exemption.FLAPPING_ENDED);
             return;
         }
+        if (hasFailedBack(group, promise.activeNode().orElseThrow(), chosen)) {
+            world.exemptions.add(Exemption.FAILBACK_BEGAN);
+            return;
+        }
         // The cluster must justify the choice, and the promise must have warned of it.
         Judge.hold(
                 others.favour(group, chosen, promise.nextNode().orElseThrow())
                         && message(promise).contains("may choose another owner"),
                 () -> "6 (progress): " + group + " promised '" + message(promise) + "', but runs on " + chosen);
         world.exemptions.add(Exemption.OTHER_GROUPS_CHANGED_CHOICE);
+    }
+
+    /** The spec must ask for this move, and the record must show that it was the reason. */
+    private boolean hasFailedBack(String group, String lost, String chosen) {
+        var spec = world.pools.effectiveSpec(group);
+        return spec.failback() != null && spec.failback().policy() == FailbackKind.Automatic
+                && spec.nodes().indexOf(chosen) < spec.nodes().indexOf(lost)
+                && world.judge.record(group).history().getFirst().action() == Decision.Action.Failback;
     }
 
     /** A node ranks last for five minutes after its third loss, and for twice as long after each further one. */

@@ -122,6 +122,22 @@ class FailoverPromiseTest {
         assertThat(world.exemptions).containsExactly(Exemption.FLAPPING_ENDED);
     }
 
+    @Test
+    void a_failback_that_falls_due_before_the_loss_is_noticed_may_change_the_choice() {
+        world.machines.get("n1").power(false);
+        cluster.advance(40);
+        cluster.start("db", LEAST_LOADED + ", failback: {policy: Automatic, soakTime: 40s}", 1);
+        world.machines.get("n1").power(true);
+        cluster.start("web", "nodes: [n1, n3]", 1);
+        cluster.advance(6);
+        assertThat(cluster.operator.report("db").nextNode()).contains("n3");
+
+        check(cluster, () -> {});
+
+        assertThat(world.judge.record("db").held()).map(Claim::node).contains("n1");
+        assertThat(world.exemptions).containsExactly(Exemption.FAILBACK_BEGAN);
+    }
+
     /** @param afterLoss runs once, right after the node has lost power */
     private static void check(HealthyCluster cluster, Runnable afterLoss) {
         var first = new AtomicBoolean(true);
