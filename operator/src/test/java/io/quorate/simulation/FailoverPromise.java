@@ -112,7 +112,7 @@ final class FailoverPromise {
     private boolean hasFailedBack(String group, String lost, String chosen) {
         var spec = world.pools.effectiveSpec(group);
         return spec.failback() != null && spec.failback().policy() == FailbackKind.Automatic
-                && spec.nodes().indexOf(chosen) < spec.nodes().indexOf(lost)
+                && spec.nodes().contains(chosen) && spec.nodes().indexOf(chosen) < spec.nodes().indexOf(lost)
                 && world.judge.record(group).history().getFirst().action() == Decision.Action.Failback;
     }
 
