@@ -202,8 +202,9 @@ public final class Reconciliation {
     /** A lost record is rebuilt from the group's epoch and owners, so the epoch is never published beside outdated owners. */
     private boolean take(Step step) {
         var seen = current.observation();
-        var ownersShown = Declarations.owners(seen.group()).equals(seen.state().declared().nodes());
-        return step instanceof Step.ShowEpoch && !ownersShown
+        var needsOwners = step instanceof Step.ShowEpoch
+                && !Declarations.owners(seen.group()).equals(seen.state().declared().nodes());
+        return needsOwners
                 ? writeStatus().outcome() == Outcome.SETTLED
                 : loop.actor.using(current.api()).take(step, seen);
     }

@@ -45,4 +45,4 @@
 - {rule: a group that is under way overtakes idle groups, file: reconcile/Reconciliation.java, find: "tracked.sinceLastStep().isPresent()", replace: "false"}
 - {rule: a group that is ready is no longer under way, file: reconcile/Reconciliation.java, find: "tracked.onReady();", replace: ""}
 - {rule: the epoch of a pod also shows that the record is missing from the cache, file: reconcile/Reconciliation.java, find: "plan.report().epoch() > 0", replace: "state.shownEpoch() > 0"}
-- {rule: an epoch is published with the current owners, file: reconcile/Reconciliation.java, find: "&& !ownersShown", replace: "&& false"}
+- {rule: an epoch is published with the current owners, file: reconcile/Reconciliation.java, find: "return needsOwners", replace: "return false"}
