@@ -18,4 +18,6 @@ enum Exemption {
     NO_AGENT_REPORTS,
     /** A node was lost just after its first heartbeats. It is unproven until its silence triggers the group. */
     SILENCE_PENDING,
+    /** The group is stalled because its constraints and those of other groups can never hold together. */
+    CONSTRAINTS_CONTRADICT,
 }

@@ -61,11 +61,10 @@ final class Wellness {
         var quorate = Votes.owners(spec).stream().filter(this::on).count() >= Votes.needed(spec.quorum(),
                 Votes.owners(spec));
         if (quorate) {
-            return active(group, report) || triesLater(group) || mayWait(group, spec)
-                    && (report.condition(ConditionType.Stalled).answer() != Answer.TRUE
-                            || report.condition(ConditionType.Stalled).reason() == Reason.Contradiction
-                                    && onlyConstraintsContradict(group)
-                            || asksForItsNode(report) || asksForAGroup(spec, report));
+            return active(group, report) || triesLater(group) || reportsContradiction(group, report)
+                    || mayWait(group, spec)
+                            && (report.condition(ConditionType.Stalled).answer() != Answer.TRUE
+                                    || asksForItsNode(report) || asksForAGroup(spec, report));
         }
         if (world.judge.record(group).held().isPresent()
                 && !world.judge.record(group).owners().equals(Votes.owners(spec))) {
@@ -112,6 +111,15 @@ final class Wellness {
                 && Optional.ofNullable(spec.constraints())
                         .map(ConstraintsSpec::startAfter).orElse(List.of()).stream()
                         .anyMatch(a -> !world.server.groups.containsKey(a.group()));
+    }
+
+    private boolean reportsContradiction(String group, Report report) {
+        var justified = report.condition(ConditionType.Stalled).reason() == Reason.Contradiction
+                && onlyConstraintsContradict(group);
+        if (justified) {
+            world.exemptions.add(Exemption.CONSTRAINTS_CONTRADICT);
+        }
+        return justified;
     }
 
     /** Whether the group's constraints can never be met, while its pods give no other reason for a contradiction. */
