@@ -130,7 +130,7 @@ final class Then {
         put(step, "instances", record.instances().stream().map(Then::instance).toList());
         record.mandate().ifPresent(m -> step.put("votes", m.isWithdrawn()
                 ? "withdrawn"
-                : "halt " + m.pods()
+                : "halt " + m.pods().stream().sorted().toList()
                         + m.previousConfigs().stream().map(cfg -> ", also under epoch " + cfg.epoch())
                                 .collect(Collectors.joining())));
         put(step, "failures", record.failures().stream().map(f -> f.resource() + " on " + f.node() + ": "
