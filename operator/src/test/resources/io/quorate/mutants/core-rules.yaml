@@ -19,7 +19,9 @@
 - {rule: a claim is left before what runs in its place is adopted, file: core/rules/ClaimReview.java, find: "if (Adoption.node(s).isPresent())", replace: "if (false)"}
 - {rule: a pod without a controller is not stopped for order's sake, file: core/rules/ClaimReview.java, find: "() -> s.bare()", replace: "() -> false"}
 - {rule: nothing is stopped for a pod that would be refused, file: core/rules/ClaimReview.java, find: ".refusing()", replace: ".refusing().filter(_ -> false)"}
-- {rule: an epoch that was sealed is used up, file: core/rules/ClaimReview.java, find: "if (sealed(record, claim)) {", replace: "if (false) {"}
+- {rule: an epoch that was sealed is used up, file: core/rules/ClaimReview.java, find: "if (sealed(s, claim)) {", replace: "if (false) {"}
+- {rule: a seal that was not needed as evidence also ends the claim, file: core/rules/ClaimReview.java, find: "config.epoch() == claim.epoch()", replace: "false"}
+- {rule: the seal of an earlier epoch does not end the claim, file: core/rules/ClaimReview.java, find: "config.epoch() == claim.epoch()", replace: "true"}
 - {rule: nothing goes back to a node that flaps, file: core/rules/Failback.java, find: "if (flapping.isPresent())", replace: "if (false)"}
 - {rule: nothing goes back to where a fence may yet strike, file: core/rules/Failback.java, find: "if (struck.isPresent()) {", replace: "if (false) {"}
 - {rule: nothing leaves for a place twice that it found taken, file: core/rules/Failback.java, find: "if (again.isPresent()) {", replace: "if (false) {"}

@@ -37,7 +37,7 @@ public final class ClaimReview {
         if (over.isPresent()) {
             return release(s, over.get());
         }
-        if (sealed(record, claim)) {
+        if (sealed(s, claim)) {
             return release(s, ReleaseReason.NodeSilent);
         }
         if (!s.quorum().yes()) {
@@ -59,10 +59,11 @@ public final class ClaimReview {
         return s.online(claim.node()) ? online(s, claim, node) : record;
     }
 
-    /** Nobody will ever have votes under its epoch again: what follows needs another. */
-    private static boolean sealed(GroupRecord record, Claim claim) {
-        return Lists.any(record.instances(), i -> i.epoch() == claim.epoch()
-                && i.evidence().filter(e -> e.kind() == Evidence.Kind.SelfFenced).isPresent());
+    /** No pod can run in a sealed epoch. The record does not show the seal if a kubelet proved the stop first. */
+    private static boolean sealed(Situation s, Claim claim) {
+        return s.state().agents().lease().sealedConfig().filter(config -> config.epoch() == claim.epoch()).isPresent()
+                || Lists.any(s.record().instances(), i -> i.epoch() == claim.epoch()
+                        && i.evidence().filter(e -> e.kind() == Evidence.Kind.SelfFenced).isPresent());
     }
 
     /** Whether nothing has come as far as a node. */
