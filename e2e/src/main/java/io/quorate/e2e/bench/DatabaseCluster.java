@@ -1,5 +1,6 @@
 package io.quorate.e2e.bench;
 
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.quorate.e2e.binaries.Binaries;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.Groups;
@@ -10,16 +11,15 @@ import io.quorate.e2e.process.Unmet;
 import io.quorate.e2e.realnode.NodeProfile;
 import io.quorate.e2e.realnode.OperatorImage;
 import io.quorate.e2e.realnode.RealNode;
+import io.quorate.e2e.stacked.OperatorConnections;
+import io.quorate.e2e.stacked.StackedControlPlane;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -36,17 +36,6 @@ public final class DatabaseCluster implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     /** Quorate distrusts owners that have been up for less than {@code operator.nodeDownAfter}. */
     public static final Duration CALM = Duration.ofSeconds(20);
-    /** Long enough for Kubernetes, too, to give up on a node. */
-    private static final Duration KUBELET_OUTAGE = Duration.ofSeconds(60);
-    /** How long a group may stay Ready after its instance has died. It is the default period of a readiness probe. */
-    private static final Duration STATUS_DELAY = Duration.ofSeconds(10);
-
-    /**
-     * @param outage the longest time between two acknowledged commits, from the failure until after its repair
-     * @param servedAfter the time from the failure until the end of that gap
-     * @param problems lost rows, corruption, and anything else that must not happen
-     */
-    public record Result(Duration outage, Duration servedAfter, List<String> problems) {}
 
     private final Deque<Runnable> cleanup = new ArrayDeque<>();
     private ControlPlane plane;
@@ -57,39 +46,54 @@ public final class DatabaseCluster implements AutoCloseable {
     private PostgresClient postgres;
     private NodeNetwork network;
     private NodePrograms programs;
+    private Optional<StackedControlPlane> stacked = Optional.empty();
+    private Optional<PlainSystem> plainStatefulSet = Optional.empty();
     private final Path chart;
 
     /** Throws {@link Unmet} if this machine lacks a prerequisite. */
-    public static void check() {
+    public static void check(Layout layout) {
         NodePrograms.check();
+        if (layout == Layout.STACKED) {
+            StackedControlPlane.check();
+        }
         var _ = Postgres.programs();
         if (Command.onPath("nft").isEmpty()) {
             throw new Unmet("kube-proxy needs nft, which is not on the PATH: install nftables");
         }
     }
 
-    public DatabaseCluster(Path dir, Binaries binaries, Path chart) {
+    public DatabaseCluster(Path dir, Binaries binaries, Path chart, Layout layout) {
         this.chart = chart;
         try {
-            start(dir, binaries);
+            start(dir, binaries, layout);
         } catch (RuntimeException e) {
             close();
             throw e;
         }
     }
 
-    private void start(Path dir, Binaries binaries) {
+    private void start(Path dir, Binaries binaries, Layout layout) {
         programs = NodePrograms.ready(System.out::println);
         var _ = NodePrograms.kubeProxy();
         network = NodeNetwork.make(programs);
         cleanup.push(network::close);
-        plane = ControlPlane.start(dir, ControlPlane.Options.of(binaries).forRealNodes(network, NODES)
+        var options = ControlPlane.Options.of(binaries).forRealNodes(network, NODES)
                 .withApiServerArgs("--service-cluster-ip-range=" + network.proxiedServices(),
-                        "--endpoint-reconciler-type=lease"));
-        cleanup.push(plane::close);
+                        "--endpoint-reconciler-type=lease");
+        plane = layout == Layout.STACKED
+                ? StackedControlPlane.prepare(dir, options, network)
+                : ControlPlane.start(dir, options);
         var nodes = IntStream.rangeClosed(1, NODES.size())
                 .mapToObj(i -> new RealNode(plane, network, programs, i, NodeProfile.PRODUCTION)).toList();
         nodes.forEach(node -> cleanup.push(node::close));
+        owners = nodes.subList(0, nodes.size() - 1);
+        if (layout == Layout.STACKED) {
+            stacked = Optional.of(new StackedControlPlane(plane, network, owners));
+            cleanup.push(stacked()::close);
+            owners.forEach(AgentDisk::attachTo);
+        }
+        // It closes before the nodes, because it saves the events.
+        cleanup.push(plane::close);
         var image = OperatorImage.build(programs, dir);
         nodes.parallelStream().forEach(node -> {
             node.boot();
@@ -103,7 +107,6 @@ public final class DatabaseCluster implements AutoCloseable {
                 "operator.image.tag=" + OperatorImage.TAG);
         await("new pods get the agent's volume",
                 () -> plane.kubectl("get", "csidriver", "quorate.io", "-o", "yaml").contains("agents: heard"));
-        owners = nodes.subList(0, nodes.size() - 1);
         groups = new Groups(plane.client(), Postgres.NAMESPACE);
         clientNode = nodes.getLast();
         Postgres.loadImage(plane, programs, owners);
@@ -111,53 +114,46 @@ public final class DatabaseCluster implements AutoCloseable {
         postgres = new PostgresClient(clientNode, database.data(), database.host());
     }
 
-    /**
-     * Injects a failure into the healthy cluster, waits for its outcome, and repairs it.
-     *
-     * @param calm how long the cluster stays healthy before the failure
-     * @param apiServerOutage how long {@link Failure#API_SERVER_DOWN} lasts
-     */
-    public Result play(Failure failure, Duration calm, Duration apiServerOutage) {
-        awaitHealthy();
-        var active = activeNode();
-        var activeName = active.name();
-        var others = owners.stream().filter(node -> !node.equals(active)).toList();
-        var voters = failure == Failure.POWER_OFF_WITH_VOTER ? List.of(others.getFirst()) : List.<RealNode>of();
-        setNodes(owners.stream().filter(node -> !voters.contains(node)).toList(), voters);
-        awaitHealthy();
-        awaitCommitsAfter(Instant.now().plus(calm));
+    StackedControlPlane stacked() { return stacked.orElseThrow(); }
 
-        var pod = instanceUid();
-        var firstRow = postgres.acknowledged().size() - 1;
-        var failedAt = Instant.now();
-        failure.inject(this, active, others);
-        var problems = new LinkedHashSet<String>();
-        switch (failure.outcome()) {
-            case MOVES -> {
-                if (failure == Failure.CONTAINERD_HANGS) {
-                    awaitDeparture(activeName, failedAt, problems);
-                }
-                awaitService(node -> !node.equals(activeName), problems);
-            }
-            case RECOVERS -> awaitService(_ -> true, problems);
-            case STAYS ->
-                awaitCommitsAfter(failedAt.plus(failure == Failure.API_SERVER_DOWN ? apiServerOutage : KUBELET_OUTAGE));
-        }
-        if (failure == Failure.POWER_OFF_WITH_VOTER
-                && !groups.activeNode(Postgres.GROUP).equals(others.getLast().name())) {
-            problems.add("the voter runs the group");
-        }
-        failure.undo(this, active);
-        owners.forEach(RealNode::repair);
-        awaitHealthy();
-        if (failure.outcome() == Failure.Outcome.STAYS && !instanceUid().equals(pod)) {
-            problems.add("the instance was replaced");
-        }
-        postgres.lostRows().stream().findFirst()
-                .ifPresent(row -> problems.add("acknowledged rows are lost, the first is " + row));
-        postgres.corruption().lines().forEach(line -> problems.add("pg_amcheck: " + line));
-        return result(firstRow, failedAt, problems);
+    OperatorConnections operatorConnections() {
+        return new OperatorConnections(owners, network.kubernetesService(), plane.client().pods().inNamespace(INSTALLED)
+                .withLabel("app.kubernetes.io/component", "operator").list().getItems().stream()
+                .filter(Readiness::isPodReady).map(pod -> pod.getStatus().getPodIP()).toList());
     }
+
+    /** Returns a second PostgreSQL without Quorate, which starts on the first call. */
+    PlainSystem plainStatefulSet() {
+        plainStatefulSet = plainStatefulSet.or(() -> Optional.of(new PlainSystem(this, "plain", "StatefulSet")));
+        return plainStatefulSet.orElseThrow();
+    }
+
+    /** Returns the node of the leading operator. */
+    RealNode leaderNode() {
+        var client = plane.client();
+        return Awaitility.await("an operator leads").atMost(TIMEOUT).pollDelay(Duration.ZERO).ignoreExceptions()
+                .until(() -> {
+                    var holder = client.leases().inNamespace(INSTALLED).withName("quorate").get().getSpec()
+                            .getHolderIdentity();
+                    return owner(client.pods().inNamespace(INSTALLED).withName(holder.substring(0, holder.indexOf('_')))
+                            .get().getSpec()
+                            .getNodeName());
+                }, RealNode::running);
+    }
+
+    /** Moves the healthy group until it runs on a suitable node. */
+    void moveGroupTo(Predicate<RealNode> suitable) {
+        while (!suitable.test(activeNode())) {
+            var target = owners.stream().filter(suitable).findFirst().orElseThrow();
+            ownersExcept(target).forEach(node -> plane.kubectl("cordon", node.name()));
+            plane.client().pods().inNamespace(Postgres.NAMESPACE).delete();
+            var _ = awaitPodOn(List.of(target));
+            ownersExcept(target).forEach(node -> plane.kubectl("uncordon", node.name()));
+            awaitHealthy();
+        }
+    }
+
+    List<RealNode> ownersExcept(RealNode node) { return owners.stream().filter(owner -> !owner.equals(node)).toList(); }
 
     /** Returns the node to which the group's pod is bound, as soon as that is one of the given ones. */
     RealNode awaitPodOn(List<RealNode> nodes) {
@@ -191,6 +187,8 @@ public final class DatabaseCluster implements AutoCloseable {
         return node;
     }
 
+    void drain(RealNode node) { plane.kubectl("drain", node.name(), "--ignore-daemonsets", "--delete-emptydir-data"); }
+
     void setChartValue(String assignment) {
         plane.helm("upgrade", "quorate", chart.toString(), "--namespace", INSTALLED, "--reuse-values", "--wait",
                 "--set", assignment);
@@ -202,63 +200,23 @@ public final class DatabaseCluster implements AutoCloseable {
                         voters.stream().map(RealNode::name).toList()));
     }
 
-    /** Waits until the group has left the node on which its instance has died, and checks that it does not claim to be ready there. */
-    private void awaitDeparture(String node, Instant diedAt, Set<String> problems) {
-        await("the group leaves " + node, () -> {
-            var isOverdue = Instant.now().isAfter(diedAt.plus(STATUS_DELAY));
-            var isReady = groups.status(Postgres.GROUP, "Ready").equals("True");
-            var isStalled = groups.status(Postgres.GROUP, "Stalled").equals("True");
-            var hasLeft = !node.equals(groups.activeNode(Postgres.GROUP));
-            if (isOverdue && isReady && !hasLeft) {
-                problems.add("the group was Ready although its instance had died");
-            }
-            return hasLeft || isStalled;
-        });
-    }
-
-    private void awaitService(Predicate<String> isExpectedNode, Set<String> problems) {
-        var since = Instant.now();
-        await("the group serves again", () -> {
-            if (groups.status(Postgres.GROUP, "Stalled").equals("True")) {
-                problems.add("the group asked for a person: " + groups.message(Postgres.GROUP, "Stalled"));
-            }
-            return groups.status(Postgres.GROUP, "Ready").equals("True")
-                    && isExpectedNode.test(groups.activeNode(Postgres.GROUP))
-                    && PostgresClient.timeOf(postgres.acknowledged().getLast()).isAfter(since);
-        });
-        awaitCommitsAfter(Instant.now());
-    }
-
     void awaitHealthy() {
+        stacked.ifPresent(StackedControlPlane::awaitApiServers);
         await("the group can fail over",
                 () -> groups.status(Postgres.GROUP, "Ready").equals("True")
                         && groups.votes(Postgres.GROUP).equals("3/3")
                         && groups.message(Postgres.GROUP, "ReadyToFailOver").contains("also stop voting"));
         plane.kubectl("-n", INSTALLED, "rollout", "status", "deployment/quorate",
                 "--timeout=" + TIMEOUT.toSeconds() + "s");
-        awaitCommitsAfter(Instant.now());
+        postgres.awaitCommitAfter(Instant.now());
     }
 
-    private void awaitCommitsAfter(Instant time) {
-        Awaitility.await("the client commits after " + time).atMost(Duration.between(Instant.now(), time).plus(TIMEOUT))
-                .pollInterval(Duration.ofMillis(500)).ignoreExceptions()
-                .until(() -> PostgresClient.timeOf(postgres.acknowledged().getLast()).isAfter(time));
-    }
-
-    private static void await(String what, Callable<Boolean> condition) {
+    static void await(String what, Callable<Boolean> condition) {
         Awaitility.await(what).atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(500))
                 .ignoreExceptions().until(condition);
     }
 
     String instanceUid() { return groups.pods(Postgres.GROUP).getFirst().getMetadata().getUid(); }
-
-    private Result result(int firstRow, Instant failedAt, Set<String> problems) {
-        var times = postgres.acknowledged().stream().skip(firstRow).map(PostgresClient::timeOf).toList();
-        return IntStream.range(1, times.size())
-                .mapToObj(i -> new Result(Duration.between(times.get(i - 1), times.get(i)),
-                        Duration.between(failedAt, times.get(i)), List.copyOf(problems)))
-                .max(Comparator.comparing(Result::outage)).orElseThrow();
-    }
 
     /** Returns the number of commits that the database has acknowledged so far. */
     public int commits() {

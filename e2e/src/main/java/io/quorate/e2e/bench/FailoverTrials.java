@@ -36,11 +36,14 @@ record FailoverTrials(FailoverSystem system, int runs, Timeline timeline) {
 
     record Moves(List<Move> all) {
         Duration median(Function<Move, Duration> phase) {
-            var sorted = all.stream().map(phase).sorted().toList();
-            return sorted.get((sorted.size() - 1) / 2).plus(sorted.get(sorted.size() / 2)).dividedBy(2);
+            return FailoverTrials.median(all.stream().map(phase).sorted().toList());
         }
 
         Duration worst(Function<Move, Duration> phase) { return all.stream().map(phase).sorted().toList().getLast(); }
+    }
+
+    static Duration median(List<Duration> sorted) {
+        return sorted.get((sorted.size() - 1) / 2).plus(sorted.get(sorted.size() / 2)).dividedBy(2);
     }
 
     Moves powerCuts() { return moves(system::powerOff, system::boot); }

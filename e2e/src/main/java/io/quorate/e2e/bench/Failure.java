@@ -3,10 +3,9 @@ package io.quorate.e2e.bench;
 import io.quorate.e2e.realnode.RealNode;
 import java.time.Duration;
 import java.util.List;
-import org.awaitility.Awaitility;
 
-/** The failures of {@code e2e/bench outage} and {@code e2e/bench soak}. */
-public enum Failure {
+/** The failures of {@code e2e/bench outage} and {@code e2e/bench soak} with an external control plane. */
+public enum Failure implements Scenario {
     /** Its processes keep running. */
     CUT("The active node is cut off", Outcome.MOVES),
     /** The node stays off until the group serves elsewhere. */
@@ -38,16 +37,8 @@ public enum Failure {
     /** The operators lose their leadership too. */
     API_SERVER_DOWN("The API server is down", Outcome.STAYS);
 
-    /** What must become of the group. */
-    enum Outcome {
-        /** It fails over. */
-        MOVES,
-        /** It serves again, on any node. */
-        RECOVERS,
-        /** The same instance keeps running. */
-        STAYS
-    }
-
+    /** Long enough for Kubernetes, too, to give up on a node. */
+    static final Duration NODE_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration STALL = Duration.ofSeconds(8);
     private static final Duration BOOT = Duration.ofSeconds(5);
 
@@ -59,31 +50,48 @@ public enum Failure {
         this.outcome = outcome;
     }
 
+    @Override
     public String description() { return description; }
 
-    Outcome outcome() { return outcome; }
+    @Override
+    public Outcome outcome() { return outcome; }
 
-    /** @param others the two other owners */
-    void inject(DatabaseCluster cluster, RealNode active, List<RealNode> others) {
+    @Override
+    public void prepare(OutageTrial trial) {
+        if (this == POWER_OFF_WITH_VOTER) {
+            var cluster = trial.cluster;
+            var voter = cluster.ownersExcept(cluster.activeNode()).getFirst();
+            cluster.setNodes(cluster.ownersExcept(voter), List.of(voter));
+            cluster.awaitHealthy();
+        }
+        trial.settle();
+    }
+
+    @Override
+    public void inject(OutageTrial trial, RealNode active, List<RealNode> others) {
+        var cluster = trial.cluster;
         var plane = cluster.plane();
         switch (this) {
             case CUT -> active.linkDown();
             case POWER_OFF, POWER_OFF_WITH_VOTER -> active.powerOff();
-            case DRAIN -> plane.kubectl("drain", active.name(), "--ignore-daemonsets", "--delete-emptydir-data");
+            case DRAIN -> cluster.drain(active);
             case REBOOT -> {
                 active.powerOff();
-                Awaitility.await().pollDelay(BOOT).until(() -> true);
+                trial.pause(BOOT);
                 active.boot();
             }
             case KUBELET_DIES -> active.killKubelet();
             case KUBELET_HANGS -> active.shell("pkill -STOP -x kubelet");
             case API_SERVER_UNREACHABLE -> active.mute();
-            case CONTAINERD_HANGS -> active.shell("pkill -STOP -x containerd && pkill -KILL -x postgres");
+            case CONTAINERD_HANGS -> {
+                active.shell("pkill -STOP -x containerd && pkill -KILL -x postgres");
+                trial.awaitDeparture(active);
+            }
             case POWER_OFF_AND_STALL -> {
                 plane.setApiServerStalled(true);
                 try {
                     active.linkDown();
-                    Awaitility.await().pollDelay(STALL).until(() -> true);
+                    trial.pause(STALL);
                 } finally {
                     plane.setApiServerStalled(false);
                 }
@@ -98,22 +106,27 @@ public enum Failure {
                 active.powerOff();
                 cluster.setNodes(List.of(active, others.getFirst()), List.of(cluster.clientNode()));
             }
-            case OTHER_KUBELETS_DIE -> others.forEach(RealNode::killKubelet);
-            case ALL_KUBELETS_DIE -> {
-                active.killKubelet();
-                others.forEach(RealNode::killKubelet);
+            case OTHER_KUBELETS_DIE, ALL_KUBELETS_DIE -> {
+                (this == ALL_KUBELETS_DIE ? cluster.owners() : others).forEach(RealNode::killKubelet);
+                trial.pause(NODE_TIMEOUT);
             }
-            case API_SERVER_DOWN -> plane.stopApiServer();
+            case API_SERVER_DOWN -> {
+                plane.stopApiServer();
+                trial.pause(trial.round.apiServerOutage());
+            }
         }
     }
 
-    /** Undoes what {@link RealNode#repair} does not. */
-    void undo(DatabaseCluster cluster, RealNode active) {
+    @Override
+    public void undo(OutageTrial trial, RealNode active) {
+        var cluster = trial.cluster;
         switch (this) {
             case DRAIN, POWER_OFF_AT_NEW_EPOCH -> cluster.plane().kubectl("uncordon", active.name());
             case KUBELET_HANGS, CONTAINERD_HANGS -> active.shell("pkill -CONT -x 'kubelet|containerd'");
             case API_SERVER_DOWN -> cluster.plane().startApiServer();
-            case CUT, POWER_OFF, REBOOT, POWER_OFF_WITH_VOTER, POWER_OFF_AND_STALL, POWER_OFF_AT_NEW_VOTERS,
+            case POWER_OFF_WITH_VOTER -> trial.require(
+                    cluster.activeNode().equals(cluster.ownersExcept(active).getLast()), "the voter runs the group");
+            case CUT, POWER_OFF, REBOOT, POWER_OFF_AND_STALL, POWER_OFF_AT_NEW_VOTERS,
                     KUBELET_DIES, API_SERVER_UNREACHABLE,
                     OTHER_KUBELETS_DIE, ALL_KUBELETS_DIE ->
                 {

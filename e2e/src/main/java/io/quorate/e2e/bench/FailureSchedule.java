@@ -3,59 +3,66 @@ package io.quorate.e2e.bench;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The failures that {@link OutageBench} plays, one after the other. */
+/** The failures that {@link OutageBench} plays in one cluster, one after the other. */
 public sealed interface FailureSchedule {
+    /**
+     * @param number selects among the variants of the scenario
+     * @param calm how long the cluster stays healthy before the failure
+     * @param apiServerOutage how long an outage of the API server lasts
+     */
+    record Round(Scenario scenario, int number, Duration calm, Duration apiServerOutage) {}
 
-    /** See {@link DatabaseCluster#play}. */
-    record Round(Failure failure, Duration calm, Duration apiServerOutage) {}
+    Layout layout();
 
     /** The stream is lazy, so that it can end after a time. */
     Stream<Round> rounds();
 
-    /** Parses the argument {@code outage=RUNS[,FAILURE...]} or {@code soak=MINUTES}, if there is one. The script has validated it. */
-    static Optional<FailureSchedule> parse(List<String> arguments) {
+    /** Parses the arguments {@code base=RUNS}, {@code outage=LAYOUT,RUNS[,FAILURE...]} and {@code soak=LAYOUT,MINUTES} of the script. */
+    static List<FailureSchedule> parse(List<String> arguments) {
         return arguments.stream().map(a -> List.of(a.toUpperCase(Locale.ROOT).replace('-', '_').split("[=,]")))
                 .<FailureSchedule>flatMap(words -> switch (words.getFirst()) {
-                    case "OUTAGE" -> Stream.of(new Repeated(Integer.parseInt(words.get(1)),
-                            words.size() == 2
-                                    ? List.of(Failure.values())
-                                    : words.stream().skip(2).map(Failure::valueOf).toList()));
-                    case "SOAK" -> Stream.of(new Soak(Duration.ofMinutes(Integer.parseInt(words.get(1)))));
+                    case "BASE" -> Stream.of(
+                            new Repeated(Layout.EXTERNAL, Integer.parseInt(words.get(1)), List.of(new BaseFailure())));
+                    case "OUTAGE" -> {
+                        var layout = Layout.valueOf(words.get(1));
+                        var selected = layout.scenarios().stream().filter(s -> words.contains(s.name())).toList();
+                        yield Stream.of(new Repeated(layout, Integer.parseInt(words.get(2)),
+                                words.size() == 3 ? layout.measured() : selected));
+                    }
+                    case "SOAK" -> Stream.of(
+                            new Soak(Layout.valueOf(words.get(1)), Duration.ofMinutes(Integer.parseInt(words.get(2)))));
                     default -> Stream.empty();
-                }).findFirst();
+                }).toList();
     }
 
     /** Plays each failure several times, on a cluster that has settled. */
-    record Repeated(int runs, List<Failure> failures) implements FailureSchedule {
-
+    record Repeated(Layout layout, int runs, List<Scenario> scenarios) implements FailureSchedule {
         @Override
         public Stream<Round> rounds() {
-            var once = failures.stream()
-                    .map(failure -> new Round(failure, DatabaseCluster.CALM, Duration.ofMinutes(10))).toList();
-            return Collections.nCopies(runs, once).stream().flatMap(List::stream);
+            return IntStream.range(0, runs).boxed()
+                    .flatMap(run -> scenarios.stream().map(scenario -> new Round(scenario, run,
+                            DatabaseCluster.CALM, Duration.ofMinutes(scenario == Failure.API_SERVER_DOWN ? 10 : 1))));
         }
     }
 
     /** Plays all failures in random order, again and again, and often before the cluster has settled. */
-    record Soak(Duration duration) implements FailureSchedule {
-
+    record Soak(Layout layout, Duration duration) implements FailureSchedule {
         @Override
         public Stream<Round> rounds() {
             var end = Instant.now().plus(duration);
             var random = new Random();
-            var remaining = new ArrayList<Failure>();
+            var remaining = new ArrayList<Scenario>();
             return Stream.generate(() -> {
                 if (remaining.isEmpty()) {
-                    remaining.addAll(List.of(Failure.values()));
+                    remaining.addAll(layout.scenarios());
                 }
-                return new Round(remaining.remove(random.nextInt(remaining.size())),
+                return new Round(remaining.remove(random.nextInt(remaining.size())), random.nextInt(Integer.MAX_VALUE),
                         Duration.ofMillis(random.nextLong(DatabaseCluster.CALM.toMillis())),
                         Duration.ofSeconds(random.nextInt(1, 90)));
             }).takeWhile(_ -> Instant.now().isBefore(end));

@@ -60,7 +60,7 @@ public final class PeerBench implements DemoStory {
 
         /** Throws {@code Unmet} if this machine lacks a prerequisite. */
         public void check() {
-            DatabaseCluster.check();
+            DatabaseCluster.check(Layout.EXTERNAL);
             if (cases.contains(Case.PACEMAKER)) {
                 PacemakerSystem.check();
             }
@@ -70,6 +70,7 @@ public final class PeerBench implements DemoStory {
     private final Selection selection;
     private final DatabaseCluster cluster;
     private final Timeline timeline;
+    private final OutageFile file;
     private final Map<Case, Moves> moves = new EnumMap<>(Case.class);
     private final Map<Case, Duration> interruptions = new EnumMap<>(Case.class);
     private final List<String> notes = new ArrayList<>();
@@ -77,7 +78,8 @@ public final class PeerBench implements DemoStory {
     private boolean groupRemoved;
 
     /** @param cluster is closed with this benchmark */
-    public PeerBench(Selection selection, DatabaseCluster cluster, Timeline timeline) {
+    public PeerBench(Selection selection, DatabaseCluster cluster, Timeline timeline, OutageFile file) {
+        this.file = file;
         this.selection = selection;
         this.cluster = cluster;
         this.timeline = timeline;
@@ -87,7 +89,11 @@ public final class PeerBench implements DemoStory {
     public List<String> play() {
         selection.cases().stream().sorted().forEach(c -> {
             timeline.does(c.description);
-            measure(c).ifPresent(measured -> moves.put(c, measured));
+            measure(c).ifPresent(measured -> {
+                moves.put(c, measured);
+                measured.all()
+                        .forEach(move -> file.add(c.name().toLowerCase(Locale.ROOT).replace('_', '-'), move.served()));
+            });
         });
         return List.copyOf(failures);
     }
@@ -109,9 +115,7 @@ public final class PeerBench implements DemoStory {
             case QUORATE_LEADER -> Optional.of(trials(new QuorateSystem(cluster, hold, true)).powerCuts());
             case QUORATE_DRAIN, QUORATE_LEADER_DRAIN ->
                 Optional.of(trials(new QuorateSystem(cluster, hold, measured == Case.QUORATE_LEADER_DRAIN))
-                        .moves(
-                                node -> Failure.DRAIN.inject(cluster, node, List.of()),
-                                node -> Failure.DRAIN.undo(cluster, node)));
+                        .moves(cluster::drain, node -> cluster.plane().kubectl("uncordon", node.name())));
             case QUORATE_SHORT_HOLD -> {
                 cluster.setChartValue("agent.hold=" + SHORTEST_HOLD.toSeconds() + "s");
                 yield powerCutsAndInterruptions(measured, new QuorateSystem(cluster, SHORTEST_HOLD, false));
@@ -130,7 +134,7 @@ public final class PeerBench implements DemoStory {
         };
     }
 
-    /** The plain workloads come last, and take over the client's node. */
+    /** The plain workloads come last, and replace the group. */
     private PlainSystem plain(String kind) {
         if (!groupRemoved) {
             cluster.client().close();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.awaitility.Awaitility;
 
-/** A Deployment or StatefulSet without Quorate, on the nodes of a {@link DatabaseCluster} whose own client has been closed. */
+/** A Deployment or StatefulSet without Quorate, on the nodes of a {@link DatabaseCluster}. */
 final class PlainSystem implements FailoverSystem, AutoCloseable {
 
     private final DatabaseCluster cluster;

@@ -3,15 +3,18 @@ package io.quorate.e2e.bench;
 import io.quorate.e2e.realnode.RealNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.awaitility.Awaitility;
 
 /** A client that commits twenty numbered rows a second, and reconnects after each error. */
@@ -22,14 +25,18 @@ final class PostgresClient implements AutoCloseable {
     /** The number and the time in milliseconds. A database that has lost a row may issue its number again, but not its time. */
     private static final Pattern ROW = Pattern.compile("\\d+\\|\\d{13}");
 
+    private static final int TAIL_BYTES = 256;
+
     private final RealNode client;
     private final Path programs = Postgres.programs();
     private final Path acknowledged;
     private final String connection;
+    private final String name;
 
-    /** Starts on a node that has no other client, once the database accepts connections. */
+    /** Starts on a node once the database accepts connections. */
     PostgresClient(RealNode client, PostgresData data, String host) {
         this.client = client;
+        name = "client-" + data.dir().getFileName();
         connection = "'host=%s user=postgres dbname=postgres %s'".formatted(host, TIMEOUTS);
         acknowledged = data.dir().resolve("acknowledged");
         var script = data.dir().resolve("client.sql");
@@ -43,16 +50,37 @@ final class PostgresClient implements AutoCloseable {
                 .pollInterval(Duration.ofSeconds(1)).ignoreExceptions()
                 .untilAsserted(() -> query("create table if not exists commits (id serial primary key,"
                         + " millis bigint default extract(epoch from clock_timestamp()) * 1000)"));
-        client.startByHand("while :; do %s -f %s >>%s; sleep 0.1; done".formatted(psql(), script, acknowledged));
+        client.start(name, "/bin/sh", "-c",
+                "while :; do %s -f %s >>%s; sleep 0.1; done".formatted(psql(), script, acknowledged));
     }
 
     Optional<Instant> firstCommitAfter(Instant time) {
         return acknowledged().stream().map(PostgresClient::timeOf).filter(time::isBefore).findFirst();
     }
 
+    /** Reads only the end of the log, because this is polled while a failover competes for the processor. */
+    boolean hasCommitAfter(Instant time) throws IOException {
+        try (var log = Files.newInputStream(acknowledged)) {
+            log.skipNBytes(Math.max(0, Files.size(acknowledged) - TAIL_BYTES));
+            return new String(log.readAllBytes(), StandardCharsets.UTF_8).lines().filter(ROW.asMatchPredicate())
+                    .map(PostgresClient::timeOf).anyMatch(time::isBefore);
+        }
+    }
+
+    void awaitCommitAfter(Instant time) {
+        DatabaseCluster.await("the client commits after " + time, () -> hasCommitAfter(time));
+    }
+
+    /** Returns the longest gap that ends after a time. */
+    CommitGap longestGapSince(Instant time) {
+        return acknowledged().stream().map(PostgresClient::timeOf).gather(Gatherers.windowSliding(2))
+                .map(pair -> new CommitGap(pair.getFirst(), pair.getLast())).filter(gap -> gap.to().isAfter(time))
+                .max(Comparator.comparing(CommitGap::length)).orElseThrow();
+    }
+
     /** Stops the loop. Its last connection ends with the database. */
     @Override
-    public void close() { client.killByHand(); }
+    public void close() { client.kill(name); }
 
     private String psql() { return programs.resolve("psql") + " -qAtX -v ON_ERROR_STOP=1 " + connection; }
 
@@ -68,7 +96,7 @@ final class PostgresClient implements AutoCloseable {
     }
 
     /** All nodes share this machine's clock. */
-    static Instant timeOf(String row) {
+    private static Instant timeOf(String row) {
         return Instant.ofEpochMilli(Long.parseLong(row.substring(row.indexOf('|') + 1)));
     }
 

@@ -5,7 +5,6 @@ import io.quorate.e2e.realnode.RealNode;
 import io.quorate.wire.Permit;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import org.awaitility.Awaitility;
 
@@ -36,33 +35,8 @@ final class QuorateSystem implements FailoverSystem {
     @Override
     public RealNode awaitHealthy() {
         cluster.awaitHealthy();
-        while (cluster.activeNode().equals(leaderNode()) != withLeader) {
-            moveTo(cluster.owners().stream().filter(node -> node.equals(leaderNode()) == withLeader).findFirst()
-                    .orElseThrow());
-        }
+        cluster.moveGroupTo(node -> node.equals(cluster.leaderNode()) == withLeader);
         return cluster.activeNode();
-    }
-
-    private RealNode leaderNode() {
-        var client = cluster.plane().client();
-        return Awaitility.await("an operator leads").atMost(Duration.ofMinutes(1)).pollDelay(Duration.ZERO)
-                .ignoreExceptions()
-                .until(() -> {
-                    var holder = client.leases().inNamespace(DatabaseCluster.INSTALLED).withName("quorate").get()
-                            .getSpec()
-                            .getHolderIdentity();
-                    return cluster.owner(client.pods().inNamespace(DatabaseCluster.INSTALLED)
-                            .withName(holder.substring(0, holder.indexOf('_'))).get().getSpec().getNodeName());
-                }, RealNode::running);
-    }
-
-    private void moveTo(RealNode target) {
-        var others = cluster.owners().stream().filter(node -> !node.equals(target)).toList();
-        others.forEach(node -> cluster.plane().kubectl("cordon", node.name()));
-        cluster.plane().client().pods().inNamespace(Postgres.NAMESPACE).delete();
-        var _ = cluster.awaitPodOn(List.of(target));
-        others.forEach(node -> cluster.plane().kubectl("uncordon", node.name()));
-        cluster.awaitHealthy();
     }
 
     /** The last permit shows when the node last got its votes, and so when their lock ends. All nodes share one uptime. */

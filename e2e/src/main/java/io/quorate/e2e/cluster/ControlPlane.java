@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -151,6 +152,25 @@ public final class ControlPlane implements AutoCloseable {
         return plane;
     }
 
+    /** Prepares credentials and clients for components that the caller runs elsewhere. The directory must hold their certificate. */
+    public static ControlPlane withoutProcesses(Path dir, Options options) {
+        var plane = new ControlPlane(dir, options, Ports::choose);
+        try {
+            Files.createDirectories(dir.resolve("log"));
+            plane.configure(plane.chosen());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        plane.createClients();
+        return plane;
+    }
+
+    /** Returns the command line of {@code etcd}, {@code kube-apiserver}, {@code kube-controller-manager} or {@code kube-scheduler}. */
+    public List<String> commandOf(String component) {
+        return Map.of("etcd", arguments.etcd(), "kube-apiserver", arguments.apiServer(), "kube-controller-manager",
+                arguments.controllerManager(), "kube-scheduler", arguments.scheduler()).get(component);
+    }
+
     /** Starts again on the same data, ports and tokens. */
     public synchronized void start() {
         if (apiServer != null && apiServer.alive()) {
@@ -172,12 +192,7 @@ public final class ControlPlane implements AutoCloseable {
         var file = dir.resolve("ports");
         var again = Files.exists(file);
         for (var attempt = 1;; attempt++) {
-            ports = again ? Ports.again(file) : chosen();
-            credentials = new Credentials(dir, url(), options.kubelets());
-            credentials.make();
-            arguments = new Arguments(dir, ports, credentials, options);
-            resource("stages.yaml", stages());
-            resource("audit-policy.yaml", arguments.auditPolicy());
+            configure(again ? Ports.again(file) : chosen());
             try {
                 etcd = run("etcd", arguments.etcd());
                 startApiServer();
@@ -192,6 +207,15 @@ public final class ControlPlane implements AutoCloseable {
         }
     }
 
+    private void configure(Ports chosen) throws IOException {
+        ports = chosen;
+        credentials = new Credentials(dir, url(), options.kubelets());
+        credentials.make();
+        arguments = new Arguments(dir, ports, credentials, options);
+        resource("stages.yaml", stages());
+        resource("audit-policy.yaml", arguments.auditPolicy());
+    }
+
     private Ports chosen() { return options.address().equals(LOOPBACK) ? choice.get() : choice.get().forPods(); }
 
     /** Starts the API server alone, and waits until it is ready. */
@@ -204,6 +228,10 @@ public final class ControlPlane implements AutoCloseable {
         try (var probe = clientFor(config)) {
             await("kube-apiserver", () -> "ok".equals(probe.raw("/readyz")), etcd, apiServer);
         }
+        createClients();
+    }
+
+    private void createClients() {
         if (client == null) {
             client = clientFor("admin");
             kubelets = clientFor("kwok");
@@ -272,7 +300,7 @@ public final class ControlPlane implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        if (apiServer != null && apiServer.alive()) {
+        if (client != null && (apiServer == null || apiServer.alive())) {
             EventLog.save(this);
         }
         stop();
@@ -317,6 +345,18 @@ public final class ControlPlane implements AutoCloseable {
             throw new IllegalArgumentException("user " + user + " is unknown: use one of " + credentials.users());
         }
         return credentials.kubeconfig(user);
+    }
+
+    /** Returns a copy of the user's kubeconfig for the API server at another address. */
+    public Path kubeconfig(String user, String address) {
+        var original = kubeconfig(user);
+        try {
+            var copy = Files.copy(original, Path.of(original + "@" + address), StandardCopyOption.REPLACE_EXISTING);
+            return Files.writeString(copy,
+                    Files.readString(original).replace(url(), "https://" + address + ":" + ports.api()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The administrator's client; it ends with this control plane and outlives a restart of it. */

@@ -89,6 +89,11 @@ public final class NodeNetwork implements AutoCloseable {
         return "198.19." + number + ".192/26";
     }
 
+    /** Returns the address of the Service {@code kubernetes}, which is the first of {@link #proxiedServices}. */
+    public String kubernetesService() {
+        return "198.19." + number + ".193";
+    }
+
     /** @param node 1 to 9 */
     public String address(int node) { return "198.18." + number + "." + (10 + node); }
 

@@ -4,7 +4,9 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.quorate.e2e.bench.Bench;
 import io.quorate.e2e.bench.DatabaseCluster;
 import io.quorate.e2e.bench.FailureSchedule;
+import io.quorate.e2e.bench.Layout;
 import io.quorate.e2e.bench.OutageBench;
+import io.quorate.e2e.bench.OutageFile;
 import io.quorate.e2e.bench.PeerBench;
 import io.quorate.e2e.binaries.Binaries;
 import io.quorate.e2e.cluster.ControlPlane;
@@ -42,7 +44,9 @@ public final class Demo {
     private final boolean keep;
     private final boolean real;
     private final List<Bench.Size> benchmarks;
-    private final Optional<FailureSchedule> outage;
+    private final List<FailureSchedule> outages;
+    private final OutageFile outageFile = new OutageFile(
+            Optional.ofNullable(System.getProperty("quorate.json")).map(Path::of));
     private final Optional<PeerBench.Selection> peers;
 
     private final PrintStream err;
@@ -57,7 +61,7 @@ public final class Demo {
         keep = words.contains("--keep");
         real = words.contains("--real-nodes");
         benchmarks = Bench.Size.parse(words);
-        outage = FailureSchedule.parse(words);
+        outages = FailureSchedule.parse(words);
         peers = PeerBench.Selection.parse(words);
     }
 
@@ -115,27 +119,25 @@ public final class Demo {
         if (real) {
             NodePrograms.check();
         }
-        outage.ifPresent(_ -> DatabaseCluster.check());
+        outages.forEach(schedule -> DatabaseCluster.check(schedule.layout()));
         peers.ifPresent(PeerBench.Selection::check);
         // Real nodes need a control plane of their own version, and benchmarks one that makes their figures comparable.
-        var needsNewest = real || !benchmarks.isEmpty() || outage.isPresent() || peers.isPresent();
+        var needsNewest = real || !benchmarks.isEmpty() || !outages.isEmpty() || peers.isPresent();
         var binaries = needsNewest ? Binaries.ready(timeline::tells) : Binaries.quickest(timeline::tells);
-        if (outage.isPresent() || peers.isPresent()) {
-            return inScratch(folder -> measureOutages(folder, binaries));
-        }
-        if (benchmarks.isEmpty()) {
-            return inScratch(folder -> real
+        var runs = new ArrayList<ToIntFunction<Path>>();
+        peers.ifPresent(selection -> runs.add(folder -> measureOutages(folder, binaries, Layout.EXTERNAL,
+                cluster -> new PeerBench(selection, cluster, timeline, outageFile))));
+        outages.forEach(schedule -> runs.add(folder -> measureOutages(folder, binaries, schedule.layout(),
+                cluster -> new OutageBench(schedule, cluster, timeline, outageFile))));
+        benchmarks.forEach(benchmark -> runs
+                .add(folder -> playOnSimulatedNodes(folder, binaries,
+                        plane -> benchmark.on(plane, chart(), timeline))));
+        if (runs.isEmpty()) {
+            runs.add(folder -> real
                     ? playOnRealNodes(folder, binaries)
                     : playOnSimulatedNodes(folder, binaries, plane -> new NineNodes(plane, chart(), timeline)));
         }
-        for (var benchmark : benchmarks) {
-            var code = inScratch(
-                    folder -> playOnSimulatedNodes(folder, binaries, plane -> benchmark.on(plane, chart(), timeline)));
-            if (code != 0) {
-                return code;
-            }
-        }
-        return 0;
+        return runs.stream().mapToInt(this::inScratch).filter(code -> code != 0).findFirst().orElse(0);
     }
 
     private int inScratch(ToIntFunction<Path> playing) {
@@ -178,11 +180,11 @@ public final class Demo {
         }
     }
 
-    private int measureOutages(Path folder, Binaries binaries) {
+    private int measureOutages(Path folder, Binaries binaries, Layout layout,
+            Function<DatabaseCluster, DemoStory> setUp) {
         timeline.does("Start four real nodes, install the chart, and start PostgreSQL and its client");
-        var cluster = new DatabaseCluster(folder, binaries, chart());
-        try (var story = peers.<DemoStory>map(selection -> new PeerBench(selection, cluster, timeline))
-                .orElseGet(() -> new OutageBench(outage.orElseThrow(), cluster, timeline))) {
+        var cluster = new DatabaseCluster(folder, binaries, chart(), layout);
+        try (var story = setUp.apply(cluster)) {
             return play(story, toReach(cluster.plane()));
         }
     }

@@ -15,9 +15,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -45,6 +47,8 @@ public final class RealNode implements AutoCloseable {
     private final Path dir;
     private final NodeFiles files;
     private final NodeInit init;
+    private final List<Runnable> bootActions = new ArrayList<>();
+    private Optional<String> apiServer = Optional.empty();
     private String bootId = "";
     private ChildProcess process;
 
@@ -78,6 +82,22 @@ public final class RealNode implements AutoCloseable {
 
     public boolean running() { return process != null && process.alive(); }
 
+    public String address() { return network.address(number); }
+
+    /** Runs an action during each boot, when the node has its network and before its kubelet starts. */
+    public void onBoot(Runnable action) {
+        bootActions.add(action);
+    }
+
+    /** Makes the kubelet and kube-proxy use the API server at this address. */
+    public void useApiServer(String address) {
+        apiServer = Optional.of(address);
+    }
+
+    private Path kubeconfig(String user) {
+        return apiServer.map(address -> plane.kubeconfig(user, address)).orElseGet(() -> plane.kubeconfig(user));
+    }
+
     // Power.
 
     /** Switches the node on, and starts containerd and kubelet. */
@@ -99,6 +119,7 @@ public final class RealNode implements AutoCloseable {
                 plane.log("node-" + name()));
         await("its first process", () -> init.run("/bin/true"));
         connect();
+        bootActions.forEach(Runnable::run);
         if (files.profile() == NodeProfile.BARE) {
             return;
         }
@@ -112,11 +133,16 @@ public final class RealNode implements AutoCloseable {
         }
     }
 
+    public void restartKubeProxy() {
+        init.kill("kube-proxy");
+        startKubeProxy();
+    }
+
     private void startKubeProxy() {
         // Without this route, packets for a Service would leave the node until kube-proxy has written its rules.
-        init.run(ip(), "route", "add", network.proxiedServices(), "dev", "eth0");
+        init.run(ip(), "route", "replace", network.proxiedServices(), "dev", "eth0");
         // The conntrack settings belong to the whole machine, so kube-proxy must not change them.
-        init.start("kube-proxy", List.of(NodePrograms.kubeProxy().toString(), "--kubeconfig=" + plane.adminKubeconfig(),
+        init.start("kube-proxy", List.of(NodePrograms.kubeProxy().toString(), "--kubeconfig=" + kubeconfig("admin"),
                 "--hostname-override=" + name(), "--proxy-mode=nftables", "--oom-score-adj=0",
                 "--conntrack-max-per-core=0",
                 "--conntrack-tcp-timeout-established=0", "--conntrack-tcp-timeout-close-wait=0"));
@@ -235,7 +261,7 @@ public final class RealNode implements AutoCloseable {
 
     /** Only once that disk is separate. */
     public void fillAgentsDisk() {
-        shell("dd if=/dev/zero of=/var/lib/quorate/rest bs=4k; test -s /var/lib/quorate/rest");
+        shell("mountpoint -q /var/lib/quorate && dd if=/dev/zero of=/var/lib/quorate/rest bs=4k; test -s /var/lib/quorate/rest");
     }
 
     /** Nothing more fits into the node's memory disk, where its programs keep what does not outlast a boot. */
@@ -260,6 +286,9 @@ public final class RealNode implements AutoCloseable {
         init.start(name, List.of(command));
     }
 
+    /** Kills a program that {@link #start} has started. */
+    public void kill(String name) { init.kill(name); }
+
     public void killByHand() { init.kill("by-hand"); }
 
     public void startContainerd() {
@@ -270,7 +299,7 @@ public final class RealNode implements AutoCloseable {
     public void startKubelet() {
         init.start("kubelet",
                 List.of(programs.kubelet().toString(), "--config=" + dir.resolve("kubelet.yaml"),
-                        "--kubeconfig=" + plane.kubeconfig("system:node:" + name()), "--hostname-override=" + name(),
+                        "--kubeconfig=" + kubeconfig("system:node:" + name()), "--hostname-override=" + name(),
                         "--node-ip=" + network.address(number)));
     }
 

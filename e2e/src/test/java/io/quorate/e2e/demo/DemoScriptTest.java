@@ -73,6 +73,11 @@ class DemoScriptTest {
             loss --groups 111           | --groups: "111" is not a number from 1 to 110
             failover --groups 2         | failover moves one group at a time: omit --groups
             outage --failure flood      | --failure: "flood" is unknown: see e2e/bench --help
+            outage --layout flat        | --layout: "flat" is unknown: use external or stacked
+            outage --failure all-nodes  | --failure: "all-nodes" needs --layout stacked
+            soak --json /missing/a.json | --json: "/missing/a.json" cannot be written: name a file in a writable directory
+            soak --json --keep          | --json: "--keep" cannot be written: name a file in a writable directory
+            scale --layout stacked      | --layout and --json belong to the benchmarks outage and soak
             loss --runs 2               | --runs and --failure belong to the benchmark outage
             outage --peers --case flood | --case: "flood" is unknown: see e2e/bench --help
             loss --peers                | --peers belongs to the benchmark outage, without --failure

@@ -1,0 +1,2 @@
+/** A control plane that runs on the real nodes themselves, and so fails with them. */
+package io.quorate.e2e.stacked;
