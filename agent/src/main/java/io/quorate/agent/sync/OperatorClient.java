@@ -14,13 +14,10 @@ import io.quorate.wire.VotingConfigJson;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.HttpTimeoutException;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -28,7 +25,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -44,8 +40,6 @@ import org.slf4j.LoggerFactory;
 public final class OperatorClient implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(OperatorClient.class);
-    /** The operator completes a long poll after at most 20 s. */
-    private static final Duration LONG_POLL_TIMEOUT = Duration.ofSeconds(25);
     private static final Duration MIN_POLL_DURATION = Duration.ofMillis(20);
 
     private final OperatorEndpoints endpoints;
@@ -93,18 +87,13 @@ public final class OperatorClient implements AutoCloseable {
                 var refused = false;
                 // The short timeout serves only to find the leader. It would be too tight for a client that is kept.
                 var isSearch = consecutiveFailures > 0 && pace.beginQuickAttempt();
-                try (var client = OperatorTls.client(caBundle, pace.connectTimeout(isSearch, timeouts))) {
-                    try {
+                try (var client = new OperatorConnection(OperatorTls.sockets(caBundle), pace.connectTimeout(isSearch, timeouts))) {
                         do {
                             longPoll(client);
                             lastLoggedError = "";
                         } while (!isSearch && !Thread.currentThread().isInterrupted());
                         endpoints.onConnectionClosed();
                         continue;
-                    } finally {
-                        // close() alone would block on a cancelled request that is still waiting for a dead replica.
-                        client.shutdownNow();
-                    }
                 } catch (IOException | RuntimeException | OutOfMemoryError e) {
                     if (!lastLoggedError.equals(e.toString())) {
                         lastLoggedError = e.toString();
@@ -112,8 +101,9 @@ public final class OperatorClient implements AutoCloseable {
                                 lastLoggedError);
                     }
                     consecutiveFailures++;
-                    var timedOut = e.getCause() instanceof HttpTimeoutException;
-                    refused = e.getCause() instanceof ConnectException;
+                    var timedOut = e.getCause() instanceof SocketTimeoutException;
+                    refused = e.getCause() instanceof ConnectException || e.getCause() instanceof NoRouteToHostException
+ || e.getCause() instanceof UnknownHostException;
                     var connected = !timedOut && !refused;
                     timeouts = connected ? 0 : timeouts + (timedOut ? 1 : 0);
                     if (endpoints.failOver(consecutiveFailures, connected)) {
@@ -131,20 +121,17 @@ public final class OperatorClient implements AutoCloseable {
         }
     }
 
-    private void longPoll(HttpClient client) throws IOException, InterruptedException {
+    private void longPoll(OperatorConnection client) throws IOException, InterruptedException {
         var reported = currentState();
         var overdue = voting.groupsWithOverdueHolder();
-        var request = HttpRequest.newBuilder(endpoints.next()).timeout(LONG_POLL_TIMEOUT)
-                .header("Authorization", "Bearer " + AtomicFile.read(tokenFile).strip())
-                .POST(BodyPublishers.ofString(Json.write(reported))).build();
-        var response = client.sendAsync(request, BodyHandlers.ofString());
+        var response = client.post(endpoints.next(), AtomicFile.read(tokenFile).strip(), Json.write(reported));
         // The minimum keeps a series of immediate responses from using a whole CPU.
         Thread.sleep(MIN_POLL_DURATION);
         while (!completesWithin(response, pace.stateCheckInterval())) {
             // Restart the poll to report a change at once. Also restart it when a peer stops renewing its lease: the operator may have
             // been running on that peer's node, and then no response will come.
             if (!currentState().equals(reported) || !overdue.containsAll(voting.groupsWithOverdueHolder())) {
-                response.cancel(true);
+                client.abort();
                 endpoints.onConnectionClosed();
                 return;
             }
@@ -161,8 +148,8 @@ public final class OperatorClient implements AutoCloseable {
         return response.isDone();
     }
 
-    private void handle(CompletableFuture<HttpResponse<String>> completed) throws IOException, InterruptedException {
-        HttpResponse<String> response;
+    private void handle(Future<OperatorConnection.Response> completed) throws IOException, InterruptedException {
+        OperatorConnection.Response response;
         try {
             response = completed.get();
         } catch (ExecutionException e) {
@@ -171,9 +158,9 @@ public final class OperatorClient implements AutoCloseable {
         // Any response, even an error, shows that the connect timeout is long enough.
         consecutiveFailures = 0;
         timeouts = 0;
-        if (response.statusCode() != HttpURLConnection.HTTP_OK) {
+        if (response.status() != HttpURLConnection.HTTP_OK) {
             throw new IOException(
-                    response.uri() + " returned HTTP " + response.statusCode() + ": " + response.body().strip());
+                    response.url() + " returned HTTP " + response.status() + ": " + response.body().strip());
         }
         try {
             persist(SyncResponse.read(response.body()));

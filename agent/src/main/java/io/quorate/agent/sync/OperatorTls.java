@@ -2,7 +2,6 @@ package io.quorate.agent.sync;
 
 import java.io.IOException;
 import java.net.Socket;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -10,15 +9,15 @@ import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** Creates HTTPS clients that trust only the operator's own CA. */
+/** Creates TLS sockets that trust only the operator's own CA. */
 final class OperatorTls {
 
     private OperatorTls() {}
@@ -73,11 +72,8 @@ final class OperatorTls {
         public X509Certificate[] getAcceptedIssuers() { return delegate.getAcceptedIssuers(); }
     }
 
-    /**
-     * @param connectTimeout includes the TLS handshake
-     * @throws IOException if the CA bundle cannot be read or parsed
-     */
-    static HttpClient client(Path caBundle, Duration connectTimeout) throws IOException {
+    /** @throws IOException if the CA bundle cannot be read or parsed */
+    static SSLSocketFactory sockets(Path caBundle) throws IOException {
         try (var file = Files.newInputStream(caBundle)) {
             var trustStore = KeyStore.getInstance(KeyStore.getDefaultType());
             trustStore.load(null, null);
@@ -90,7 +86,7 @@ final class OperatorTls {
             context.init(null,
                     new TrustManager[]{new ChainOnlyTrustManager((X509TrustManager) managers.getTrustManagers()[0])},
                     null);
-            return HttpClient.newBuilder().sslContext(context).connectTimeout(connectTimeout).build();
+            return context.getSocketFactory();
         } catch (GeneralSecurityException e) {
             throw new IOException("Cannot load the CA bundle " + caBundle + ": " + e.getMessage(), e);
         }
