@@ -7,11 +7,11 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.quorate.watch.OverlappingPoll;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,8 +33,27 @@ final class LeaderLeaseMonitor implements AutoCloseable {
     private final String identity;
     private final ScheduledExecutorService poller = Executors
             .newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("leader-lease").factory());
-    private String lastResourceVersion = "";
-    private int unchangedPolls;
+    private final Staleness staleness = new Staleness(System.nanoTime());
+
+    /** Counts the polls that found the Lease unchanged. Polls that overlap count once, because they may have waited for the same stall. */
+    static final class Staleness {
+        private String resourceVersion = "";
+        private long lastAnsweredAt;
+        private int unchangedPolls;
+
+        Staleness(long nanoTime) { lastAnsweredAt = nanoTime; }
+
+        /** Returns whether this poll shows that the holder has stopped renewing. */
+        synchronized boolean record(String found, long sentAt, long answeredAt) {
+            if (sentAt - lastAnsweredAt < 0) {
+                return false;
+            }
+            unchangedPolls = found.equals(resourceVersion) ? unchangedPolls + 1 : 0;
+            resourceVersion = found;
+            lastAnsweredAt = answeredAt;
+            return unchangedPolls >= MAX_UNCHANGED_POLLS;
+        }
+    }
 
     /** @param identity the holder identity that this replica writes to the Lease when it is the leader */
     LeaderLeaseMonitor(KubernetesClient client, String namespace, String name, String identity) {
@@ -44,31 +63,29 @@ final class LeaderLeaseMonitor implements AutoCloseable {
 
     /** Polls in the background until this monitor is closed or this replica holds the Lease. */
     void start() {
-        var _ = poller.scheduleWithFixedDelay(this::poll, INTERVAL.toMillis(), INTERVAL.toMillis(),
-                TimeUnit.MILLISECONDS);
+        new OverlappingPoll(INTERVAL, this::poll).start(poller);
     }
 
-    private void poll() {
+    private boolean poll() {
+        var sentAt = System.nanoTime();
         try {
-            check(lease.get());
-        } catch (RuntimeException e) {
-            // An exception that escaped would cancel all further polls.
+            check(lease.get(), sentAt);
+            return true;
+        } catch (KubernetesClientException e) {
             LOG.debug("Cannot check the leader Lease; retrying: {}", e.toString());
+            return false;
         }
     }
 
-    private void check(Lease current) {
-        if (current == null || holder(current).isEmpty()) {
+    private void check(Lease current, long sentAt) {
+        if (poller.isShutdown() || current == null || holder(current).isEmpty()) {
             return;
         }
         if (holder(current).equals(Optional.of(identity))) {
             poller.shutdown();
             return;
         }
-        var same = current.getMetadata().getResourceVersion().equals(lastResourceVersion);
-        unchangedPolls = same ? unchangedPolls + 1 : 0;
-        lastResourceVersion = current.getMetadata().getResourceVersion();
-        if (unchangedPolls >= MAX_UNCHANGED_POLLS) {
+        if (staleness.record(current.getMetadata().getResourceVersion(), sentAt, System.nanoTime())) {
             LOG.info("The leader {} has stopped renewing its Lease; releasing the Lease for a new election",
                     holder(current).orElseThrow());
             clearHolder(current);

@@ -8,7 +8,7 @@ import io.quorate.observe.heartbeat.Heartbeats;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +25,8 @@ final class ApiServerProbe {
     private final KubernetesClient client;
     private final Heartbeats heartbeats;
     private final ScheduledExecutorService scheduler;
-    private volatile Optional<Long> lastAttemptNanos = Optional.empty();
+    private final AtomicBoolean reachable = new AtomicBoolean(true);
+ private volatile Optional<Long> lastAttemptNanos = Optional.empty();
 
     ApiServerProbe(KubernetesClient client, Heartbeats heartbeats, ScheduledExecutorService scheduler) {
         this.client = client;
@@ -34,21 +35,22 @@ final class ApiServerProbe {
     }
 
     /** Polls until the scheduler is shut down. */
-    void start() { scheduler.execute(this::probe); }
+    void start() { new OverlappingPoll(INTERVAL, this::probe).start(scheduler); }
 
-    private void probe() {
+    private boolean probe() {
         var sentAt = heartbeats.asking();
         lastAttemptNanos = Optional.of(System.nanoTime());
         try {
             var revision = client.leases().inNamespace(NodeLeaseWatcher.NAMESPACE).list(ONE_ITEM).getMetadata()
                     .getResourceVersion();
             heartbeats.contact(sentAt, Long.parseLong(revision));
+        reachable.set(true);
+            return true;
         } catch (KubernetesClientException e) {
-            LOG.warn("Cannot reach the API server; retrying: {}", e.getMessage());
-        } finally {
-            // The interval runs from request to request, so that a slow response does not look like an outage.
-            var elapsed = heartbeats.asking() - sentAt;
-            var _ = scheduler.schedule(this::probe, Math.max(0, INTERVAL.toNanos() - elapsed), TimeUnit.NANOSECONDS);
+            if (reachable.getAndSet(false) && !scheduler.isShutdown()) {
+                LOG.warn("Cannot reach the API server; retrying: {}", e.getMessage());
+            }
+            return false;
         }
     }
 
