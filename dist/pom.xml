@@ -106,6 +106,9 @@
               <addClasspath>true</addClasspath>
               <classpathPrefix>lib/</classpathPrefix>
             </manifest>
+            <manifestEntries>
+              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+            </manifestEntries>
           </archive>
         </configuration>
         <executions>
@@ -265,7 +268,7 @@
               <executable>jlink</executable>
               <arguments>
                 <argument>--add-modules</argument>
-                <argument>java.base,java.logging,java.management,java.naming,java.net.http,java.xml,jdk.httpserver,jdk.management,jdk.unsupported</argument>
+                <argument>java.base,java.logging,java.management,java.naming,java.net.http,java.xml,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported</argument>
                 <argument>--strip-java-debug-attributes</argument>
                 <argument>--no-man-pages</argument>
                 <argument>--no-header-files</argument>

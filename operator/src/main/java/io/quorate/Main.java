@@ -13,6 +13,7 @@ import io.quorate.config.Settings;
 import io.quorate.core.voting.LeaseTiming;
 import io.quorate.log.Log;
 import io.quorate.port.client.Connection;
+import io.quorate.port.client.KeepaliveClientFactory;
 import io.quorate.port.client.KubernetesApi;
 import io.quorate.port.objects.AgentCsiDriver;
 import io.quorate.reconcile.DrainGuard;
@@ -57,6 +58,9 @@ public final class Main {
         HeapLimiter.start();
         var clock = Clock.systemUTC();
         var client = Connection.to(Config.autoConfigure(null)).build();
+        KeepaliveClientFactory.limitation().ifPresent(why -> LOG.warn(
+                "Cannot load Netty's epoll library, so a dead API server is noticed late; make /tmp writable and executable: {}",
+                why));
         var api = new KubernetesApi(client, settings.namespace());
         var webhooks = new ArrayList<Webhook>();
         if (webhookNames.contains("gate")) {

@@ -6,9 +6,11 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.quorate.port.client.KeepaliveClientFactory;
 import io.quorate.port.objects.Unreadable;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -45,12 +47,13 @@ public record Kubeconfig(Optional<Path> file, Optional<String> context) {
             throw new IllegalArgumentException(
                     "No cluster is configured; set KUBECONFIG, or select one with --kubeconfig or --context");
         }
-        config.setConnectionTimeout(TIMEOUT_MILLIS);
+        config.setConnectionTimeout(Math.toIntExact(KeepaliveClientFactory.DEAD_PEER_TIMEOUT.toMillis()));
         config.setRequestTimeout(TIMEOUT_MILLIS);
         if (current.isPresent()) {
             config.setRequestRetryBackoffLimit(RETRIES);
         }
         return new KubernetesClientBuilder().withConfig(config)
+                .withHttpClientFactory(new KeepaliveClientFactory(Duration.ZERO))
                 .withKubernetesSerialization(
                         new KubernetesSerialization(new ObjectMapper().registerModule(Unreadable.module()), false))
                 .build();

@@ -101,8 +101,9 @@ public record KubectlReader(Kubeconfig kubeconfig) {
                 .orElse(List.of("resourcegroups.v1alpha1.quorate.io", "--output=json")));
     }
 
+    /** kubectl cannot tell a dead API server from a slow one. The client can, so the timeout is short. */
     private Process start(List<String> arguments) throws IOException {
-        var command = new ArrayList<>(List.of("kubectl", "get", "--request-timeout=10s"));
+        var command = new ArrayList<>(List.of("kubectl", "get", "--request-timeout=3s"));
         command.addAll(arguments);
         kubeconfig.file().ifPresent(file -> command.add("--kubeconfig=" + file));
         kubeconfig.context().ifPresent(context -> command.add("--context=" + context));

@@ -4,13 +4,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import io.quorate.port.objects.CompactObjects;
 import io.quorate.port.objects.Unreadable;
-import io.vertx.core.http.HttpVersion;
-import io.vertx.ext.web.client.WebClientOptions;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /** How the operator talks to its API server. */
 public final class Connection {
@@ -21,10 +17,10 @@ public final class Connection {
     private static final KubernetesSerialization READER = new KubernetesSerialization(
             new ObjectMapper().registerModule(Unreadable.module()).registerModule(CompactObjects.module()), true);
 
-    static {
-        // The JDK warns of the other way in which Netty would take memory.
-        System.setProperty("io.netty.noUnsafe", "true");
-    }
+    /** A Service keeps routing to a dead API server for up to 25 s. The next attempt may reach another. */
+    private static final int CONNECT_TIMEOUT_MILLIS = 1000;
+    /** It doubles after each failure, up to 8 s. */
+    private static final int WATCH_RECONNECT_MILLIS = 250;
 
     private Connection() {}
 
@@ -37,17 +33,15 @@ public final class Connection {
     public static KubernetesClientBuilder to(Config config, Duration silence) {
         // What fails is decided anew from what is there then, never merely sent again, and no thread waits for that.
         config.setRequestRetryBackoffLimit(0);
+        if (System.getenv("KUBERNETES_CONNECTION_TIMEOUT") == null) {
+            config.setConnectionTimeout(CONNECT_TIMEOUT_MILLIS);
+        }
+        if (System.getenv("KUBERNETES_WATCH_RECONNECTINTERVAL") == null) {
+            config.setWatchReconnectInterval(WATCH_RECONNECT_MILLIS);
+        }
         return new KubernetesClientBuilder().withConfig(config)
                 .withKubernetesSerialization(READER)
                 .withHttpClientBuilderConsumer(b -> b.addOrReplaceInterceptor("meter", new RequestMeter()))
-                .withHttpClientFactory(new VertxHttpClientFactory() {
-                    @Override
-                    protected void additionalConfig(WebClientOptions options) {
-                        // All requests over one connection would wait together when that one is dead.
-                        options.setProtocolVersion(HttpVersion.HTTP_1_1)
-                                .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
-                                .setReadIdleTimeout(Math.toIntExact(silence.toMillis()));
-                    }
-                });
+                .withHttpClientFactory(new KeepaliveClientFactory(silence));
     }
 }

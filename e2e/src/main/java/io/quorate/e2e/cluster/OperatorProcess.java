@@ -52,7 +52,7 @@ public final class OperatorProcess implements AutoCloseable {
         // The JVM options match those of the chart's container.
         var command = Stream.concat(Stream.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:MaxRAM=512m", "-XX:MaxRAMPercentage=60", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-                "-XX:MaxNewSize=20m",
+                "-XX:MaxNewSize=20m", "--enable-native-access=ALL-UNNAMED",
                 "-XX:MinHeapFreeRatio=10", "-XX:MaxHeapFreeRatio=20", "-XX:-ShrinkHeapInSteps",
                 "-Dio.netty.allocator.numDirectArenas=1",
                 "-cp", classPath, main.getName()), Stream.of(arguments)).toList();

@@ -5,6 +5,7 @@ import static io.quorate.e2e.fixture.Scene.STATEFUL_SET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.quorate.e2e.cluster.ControlPlane;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -101,8 +103,13 @@ class PackageTest {
                 .get("components");
 
         assertThat(OperatorImage.FILES.resolve("lib").toFile().list()).containsExactlyInAnyOrderElementsOf(
-                components.valueStream().map(c -> c.get("name").asText() + "-" + c.get("version").asText() + ".jar")
-                        .toList());
+                components.valueStream().map(PackageTest::fileName).toList());
+    }
+
+    private static String fileName(JsonNode component) {
+        var classifier = Pattern.compile("classifier=([^&]+)").matcher(component.get("purl").asText());
+        return component.get("name").asText() + "-" + component.get("version").asText()
+                + (classifier.find() ? "-" + classifier.group(1) : "") + ".jar";
     }
 
     @Test
