@@ -499,7 +499,7 @@ Boot(n) ==
     /\ node' = [node EXCEPT ![n].st = "up", ![n].boot = node[n].boot + 1]
     /\ UNCHANGED <<rec, alloc, pods, fence, kub, op, faults, late, wrong>>
 
-(* The Lease is renewed ([Heartbeats.read]), the boot id posted ([Nodes.machine]). *)
+(* The Lease is renewed ([Heartbeats.onRead]), the boot id posted ([Nodes.machine]). *)
 Post(n) ==
     /\ node[n].st = "up"
     /\ ~node[n].heard \/ node[n].posted # node[n].boot

@@ -124,7 +124,7 @@ public final class QuorateOperator implements AutoCloseable {
                             .withLeaderCallbacks(new LeaderCallbacks(() -> leads = true, this::lost, id -> {}))
                             .build()));
         });
-        var fencing = new FenceActor(api, settings.namespace(), heartbeats::silent);
+        var fencing = new FenceActor(api, settings.namespace(), heartbeats::overdue);
         var fences = new NodeFenceReconciler(api, new FenceReading(api, clock, heartbeats, settings.nodeDownAfter(),
                 new BrakeReading(settings.fenceShare(), eventSources::nodes)), fencing, events, clock,
                 settings.namespace(), eventSources::cache);

@@ -131,7 +131,7 @@ public final class ForecastReading {
         if (owner.vote() != OwnerStatus.Vote.Counted) {
             return node.silentFor(grace);
         }
-        return new ObservedNode(node.name(), node.exists(), node.machine(), new Heartbeat.Heard(Duration.ZERO),
+        return new ObservedNode(node.name(), node.exists(), node.machine(), Heartbeat.heard(Duration.ZERO),
                 node.ready(), Duration.ZERO, node.cordoned(),
                 Optional.of("a remediation").filter(_ -> Reason.Remediation.matches(owner.reason())),
                 node.outOfService(), node.room(), node.fences(), node.fencer(), node.record());

@@ -102,14 +102,14 @@ public final class Observer {
         this.clock = clock;
         this.heartbeats = heartbeats;
         podTimes = new PodTimes(heartbeats);
-        leaseReads = new SingleFlight<>(heartbeats::asking);
+        leaseReads = new SingleFlight<>(heartbeats::now);
         this.groupRecords = groupRecords;
         this.nodeRecords = nodeRecords;
-        this.gates = new GateCheck(live, heartbeats::asking);
-        this.loads = new NodeLoads(live, heartbeats::asking);
+        this.gates = new GateCheck(live, heartbeats::now);
+        this.loads = new NodeLoads(live, heartbeats::now);
         this.relocated = relocated;
-        podReader = new GroupPodReader(clock, heartbeats::asking, kubelets, gates);
-        dryRuns = new AdmissionDryRuns(live, heartbeats::asking);
+        podReader = new GroupPodReader(clock, heartbeats::now, kubelets, gates);
+        dryRuns = new AdmissionDryRuns(live, heartbeats::now);
         this.downAfter = downAfter;
         this.remediations = remediations;
     }
@@ -118,7 +118,7 @@ public final class Observer {
     public Optional<Observation> observe(CachingApi api, String namespace, String name, OptionalReads optional) {
         var found = api.group(namespace, name).filter(g -> g.getSpec() != null);
         if (found.isEmpty()) {
-            podTimes.withTimes(namespace + "/" + name, List.of(), clock.instant(), heartbeats.asking(),
+            podTimes.withTimes(namespace + "/" + name, List.of(), clock.instant(), heartbeats.now(),
                     api.observedSince());
             return Optional.empty();
         }
@@ -301,7 +301,7 @@ public final class Observer {
     private ObservedNode node(CachingApi api, String name, List<NodeFence> fences, List<FencingMethod> methods,
             Seen seen,
             RoomReading.Seeker seeker, OptionalReads optional) {
-        if (heartbeats.due(name, api.liveReadsSince())) {
+        if (heartbeats.isReadDue(name, api.liveReadsSince())) {
             readLease(api, name);
         }
         var found = api.node(name);
@@ -314,9 +314,10 @@ public final class Observer {
     }
 
     private void readLease(CachingApi api, String name) {
-        leaseReads.get(name, heartbeats.asking(), () -> {
-            var asked = heartbeats.asking();
-            api.nodeLease(name).ifPresentOrElse(l -> heartbeats.read(l, asked), () -> heartbeats.missing(name, asked));
+        leaseReads.get(name, heartbeats.now(), () -> {
+            var asked = heartbeats.now();
+            api.nodeLease(name).ifPresentOrElse(l -> heartbeats.onRead(l, asked),
+                    () -> heartbeats.onNotFound(name, asked));
             return asked;
         });
     }

@@ -72,7 +72,7 @@ final class PoolReading {
     }
 
     private boolean isUp(Node node, Duration downAfter) {
-        return Nodes.ready(node) && !Nodes.isDraining(node) && heartbeats.of(name(node)).heardWithin(downAfter);
+        return Nodes.ready(node) && !Nodes.isDraining(node) && heartbeats.of(name(node)).isAlive(downAfter);
     }
 
     private int flaws(Node node, Predicate<Node> suits) {

@@ -130,7 +130,7 @@ class ObserverTest {
                 GroupState::recorded);
         assertThat(seen.nodeRecordVersions()).containsOnlyKeys("w1");
         assertThat(seen.state().node("w1")).returns(true, ObservedNode::exists).returns(true, ObservedNode::ready)
-                .returns(new Heartbeat.Unproven(Duration.ZERO), ObservedNode::heartbeat)
+                .returns(Heartbeat.UNKNOWN, ObservedNode::heartbeat)
                 .returns(Optional.of(record), ObservedNode::record);
         assertThat(seen.state().node("w3")).returns(false, ObservedNode::exists);
     }
@@ -176,10 +176,10 @@ class ObserverTest {
         assertThat(observe().node("w1").silent(Duration.ofSeconds(20))).isFalse();
         for (int i = 0; i < 5; i++) {
             nanoTime.addAndGet(Duration.ofSeconds(5).toNanos());
-            heartbeats.contact();
+            heartbeats.onProbe(heartbeats.now(), Long.MAX_VALUE);
         }
 
-        assertThat(heartbeats.of("w1").silence()).isZero();
+        assertThat(heartbeats.of("w1").unrenewedFor()).isZero();
         assertThat(observe().node("w1").silent(Duration.ofSeconds(20))).isTrue();
     }
 
@@ -195,12 +195,12 @@ class ObserverTest {
                         Optional.of(new VotingRecord(1, Optional.of(config), Set.of("u1"))), Map.of()),
                 true);
         nanoTime.addAndGet(Duration.ofSeconds(4).toNanos());
-        heartbeats.contact();
+        heartbeats.onProbe(heartbeats.now(), Long.MAX_VALUE);
 
         var state = observe();
 
-        assertThat(state.node("w1").heartbeat().silence()).isEqualTo(Duration.ofSeconds(4));
-        assertThat(state.node("w2").heartbeat().silence()).isZero();
+        assertThat(state.node("w1").heartbeat().unrenewedFor()).isEqualTo(Duration.ofSeconds(4));
+        assertThat(state.node("w2").heartbeat().unrenewedFor()).isZero();
     }
 
     /** Else what the next boot has started undeleted would be taken for stopped with the boot before. */
@@ -507,9 +507,9 @@ class ObserverTest {
 
     private void online(String node, String allocatable) {
         node(node, allocatable);
-        heartbeats.contact(nanoTime.get(), 0);
+        heartbeats.onProbe(nanoTime.get(), 0);
         for (var second : List.of(1, 2)) {
-            heartbeats.told((Lease) client
+            heartbeats.onWatchEvent((Lease) client
                     .resource("apiVersion: coordination.k8s.io/v1\nkind: Lease\nmetadata: {namespace: kube-node-lease, "
                             + "name: " + node + "}\nspec: {holderIdentity: " + node
                             + ", leaseDurationSeconds: 40, renewTime: "

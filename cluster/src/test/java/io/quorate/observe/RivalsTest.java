@@ -197,7 +197,7 @@ class RivalsTest {
 
     private static ObservedNode sight(NodeRecord record) {
         return new ObservedNode(record.node(), true, MACHINE,
-                new Heartbeat.Heard(Duration.ZERO), true, Duration.ZERO, false, Optional.empty(), OutOfService.ABSENT,
+                Heartbeat.heard(Duration.ZERO), true, Duration.ZERO, false, Optional.empty(), OutOfService.ABSENT,
                 ObservedNode.Room.AMPLE, List.of(), ObservedNode.Fencer.NOTHING, Optional.of(record));
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.core.record.NodeRecord;
 import io.quorate.core.spec.Constraint;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.Heartbeat;
+import io.quorate.core.state.LivenessTiming;
 import io.quorate.core.state.NodeHealth;
 import io.quorate.core.state.ObservedFence;
 import io.quorate.core.state.ObservedNode;
@@ -25,11 +26,13 @@ import java.util.stream.Stream;
 
 /** A node of a situation, as its text tells of it. */
 final class GivenNode {
+    /** The default of {@code operator.massSilenceDelay}. */
+    private static final Duration DELAY = Duration.ofMinutes(1);
 
     private final String name;
     private final Declaration declared;
     private final Recorded recorded;
-    private Heartbeat heartbeat = new Heartbeat.Heard(Duration.ofSeconds(2));
+    private Heartbeat heartbeat = Heartbeat.heard(Duration.ofSeconds(2));
     private boolean exists = true;
     private Duration notReady = Duration.ZERO;
     private boolean cordoned;
@@ -118,13 +121,17 @@ final class GivenNode {
         switch (first) {
             case "online" -> {
             }
-            case "silent" -> heartbeat = new Heartbeat.Heard(Given.span(rest));
-            case "unproven" -> heartbeat = new Heartbeat.Unproven(Given.span(rest));
-            case "overdue" -> heartbeat = new Heartbeat.Unproven(heartbeat.silence(), true);
-            case "together" -> heartbeat = new Heartbeat.MassSilence(Given.span(rest));
+            case "silent" -> heartbeat = Heartbeat.heard(Given.span(rest));
+            case "unproven" ->
+                heartbeat = new Heartbeat(Heartbeat.Kind.UNPROVEN, Given.span(rest), Given.span(rest), Duration.ZERO);
+            case "overdue" -> heartbeat = new Heartbeat(Heartbeat.Kind.UNPROVEN, heartbeat.unrenewedFor().plus(DELAY),
+                    LivenessTiming.DEFAULT_INTERVAL, DELAY);
+            case "together" -> heartbeat = new Heartbeat(Heartbeat.Kind.MASS_SILENCE,
+                    DELAY.plusSeconds(20).minus(Given.span(rest)), LivenessTiming.DEFAULT_INTERVAL, DELAY);
             case "not-ready" -> notReady = Given.span(rest);
             case "missing" -> exists = false;
-            case "slow" -> heartbeat = new Heartbeat.Heard(((Heartbeat.Heard) heartbeat).ago(), Given.span(rest));
+            case "slow" -> heartbeat = new Heartbeat(Heartbeat.Kind.HEARD, heartbeat.unrenewedFor(),
+                    Given.span(rest).dividedBy(2).plus(LivenessTiming.DEFAULT_INTERVAL), Given.span(rest));
             case "cordoned" -> cordoned = true;
             case "remediated" -> remediation = Optional.of("SelfNodeRemediation medik8s/" + name + "-x7k2p");
             case "out-of-service" -> outOfService = OutOfService.UNCONTRADICTED;

@@ -191,7 +191,7 @@ final class Neighbours {
         others.removeIf(a -> a.groupUid().equals(group.declared.uid()));
         var free = ROOM - others.stream().mapToLong(a -> a.requests().getOrDefault("memory", 0L)).sum();
         return new ObservedNode(name, true, Given.machine(name, "", "", "" + boots.get(name)),
-                new Heartbeat.Heard(off ? Duration.ofHours(1) : Duration.ofSeconds(1)), true, Duration.ZERO, false,
+                Heartbeat.heard(off ? Duration.ofHours(1) : Duration.ofSeconds(1)), true, Duration.ZERO, false,
                 Optional.empty(), off ? OutOfService.UNCONTRADICTED : OutOfService.ABSENT,
                 new ObservedNode.Room(Map.of("memory", free), others.size() * LOAD_OF_ONE, List.of(), List.of()),
                 List.of(),

@@ -194,9 +194,9 @@ final class SmallWorld {
         var spot = start.spots().get(i);
         var lost = spot.owner() == OwnerIs.DOWN;
         var heartbeat = switch (spot.owner()) {
-            case UP, CORDONED -> new Heartbeat.Heard(Duration.ofSeconds(1));
-            case DOWN -> new Heartbeat.Heard(LONG);
-            case UNKNOWN -> new Heartbeat.Unproven(Duration.ofSeconds(1));
+            case UP, CORDONED -> Heartbeat.heard(Duration.ofSeconds(1));
+            case DOWN -> Heartbeat.heard(LONG);
+            case UNKNOWN -> Heartbeat.UNKNOWN;
         };
         var helped = lost && spot.evidence();
         return new ObservedNode(names.get(i), true, present(i), heartbeat, !lost, lost ? LONG : Duration.ZERO,

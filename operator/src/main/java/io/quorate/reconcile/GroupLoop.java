@@ -53,7 +53,7 @@ public final class GroupLoop {
         this.agents = agents;
         this.heartbeats = heartbeats;
         permits = new LivePassPermits(livePasses);
-        statusWrites = new StatusWriteLimiter(heartbeats::asking);
+        statusWrites = new StatusWriteLimiter(heartbeats::now);
     }
 
     /** Reconciles a group. If this throws, the caller must retry. */
@@ -69,7 +69,7 @@ public final class GroupLoop {
     /** @param group the cached group. Its previous reconciliation must have ended */
     public Reconciliation begin(ResourceGroup group) {
         return new Reconciliation(this, group,
-                groups.computeIfAbsent(key(group), _ -> new TrackedGroup(heartbeats::asking)));
+                groups.computeIfAbsent(key(group), _ -> new TrackedGroup(heartbeats::now)));
     }
 
     /** Returns whether a group keeps failing, or is stuck in one reconciliation. */

@@ -254,7 +254,7 @@ public final class Reconciliation {
         var state = current.observation().state();
         var unseenOwner = state.declared().nodes().stream().anyMatch(node -> state.standing(node).unseen());
         return new StatusTiming(failed || current.isReady() != current.observation().group().holds("Ready"),
-                Optional.of(loop.heartbeats.sighted()).filter(_ -> unseenOwner),
+                Optional.of(loop.heartbeats.connectedFor()).filter(_ -> unseenOwner),
                 tracked.sinceLastStep().filter(_ -> !current.isReady()), loop.permits.hasQueue(),
                 current.isCached());
     }

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.quorate.core.state.LivenessTiming;
 import io.quorate.observe.heartbeat.Heartbeats;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,19 +15,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Polls the API server with a list of one Lease. A node's missed heartbeats count only while the operator itself can reach
- * the API server, and the list's resourceVersion shows whether a Lease renewal from the watch is recent.
+ * the API server, and the list's resourceVersion dates the renewals. While most nodes seem late, it also lists all Leases.
  */
 final class ApiServerProbe {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiServerProbe.class);
-    private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final ListOptions ONE_ITEM = new ListOptionsBuilder().withLimit(1L).build();
 
     private final KubernetesClient client;
     private final Heartbeats heartbeats;
     private final ScheduledExecutorService scheduler;
     private final AtomicBoolean reachable = new AtomicBoolean(true);
- private volatile Optional<Long> lastAttemptNanos = Optional.empty();
+    private volatile Optional<Long> lastAttemptNanos = Optional.empty();
 
     ApiServerProbe(KubernetesClient client, Heartbeats heartbeats, ScheduledExecutorService scheduler) {
         this.client = client;
@@ -35,16 +35,20 @@ final class ApiServerProbe {
     }
 
     /** Polls until the scheduler is shut down. */
-    void start() { new OverlappingPoll(INTERVAL, this::probe).start(scheduler); }
+    void start() {
+        new OverlappingPoll(LivenessTiming.PROBE_INTERVAL, this::probe).start(scheduler);
+    }
 
     private boolean probe() {
-        var sentAt = heartbeats.asking();
+        var sentAt = heartbeats.now();
         lastAttemptNanos = Optional.of(System.nanoTime());
         try {
-            var revision = client.leases().inNamespace(NodeLeaseWatcher.NAMESPACE).list(ONE_ITEM).getMetadata()
-                    .getResourceVersion();
-            heartbeats.contact(sentAt, Long.parseLong(revision));
-        reachable.set(true);
+            var leases = client.leases().inNamespace(NodeLeaseWatcher.NAMESPACE);
+            heartbeats.onProbe(sentAt, Long.parseLong(leases.list(ONE_ITEM).getMetadata().getResourceVersion()));
+            if (heartbeats.beginList()) {
+                heartbeats.onList(leases.list().getItems(), sentAt);
+            }
+            reachable.set(true);
             return true;
         } catch (KubernetesClientException e) {
             if (reachable.getAndSet(false) && !scheduler.isShutdown()) {

@@ -2,7 +2,6 @@ package io.quorate.watch;
 
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.quorate.observe.heartbeat.Heartbeats;
-import io.quorate.observe.heartbeat.Silence;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -21,13 +20,11 @@ public final class NodeLeaseWatcher {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLeaseWatcher.class);
 
     private final Heartbeats heartbeats;
-    private final Silence silence;
     private final Consumer<String> onChange;
 
     /** @param onChange receives the name of a node whose heartbeat state has changed */
     public NodeLeaseWatcher(Heartbeats heartbeats, Consumer<String> onChange) {
         this.heartbeats = heartbeats;
-        this.silence = new Silence(heartbeats);
         this.onChange = onChange;
     }
 
@@ -35,9 +32,9 @@ public final class NodeLeaseWatcher {
         var node = event.latest().getMetadata().getName();
         if (event.after().isEmpty()) {
             // Nothing is timed for this node until a reconciliation has read that its Lease is missing.
-            heartbeats.gone(node);
+            heartbeats.onDeleted(node);
             onChange.accept(node);
-        } else if (heartbeats.told(event.latest())) {
+        } else if (heartbeats.onWatchEvent(event.latest())) {
             onChange.accept(node);
         }
     }
@@ -45,7 +42,7 @@ public final class NodeLeaseWatcher {
     /** Reports the nodes that have timed out or recovered since the last call. A missed renewal produces no event. */
     public void checkForMissedHeartbeats() {
         try {
-            silence.changed().forEach(onChange);
+            heartbeats.pollChanges().forEach(onChange);
         } catch (RuntimeException e) { // A scheduled task that throws is never run again.
             LOG.error("Cannot check the nodes for missed heartbeats because of a bug in Quorate; retrying", e);
         }

@@ -20,6 +20,8 @@ final class Namesake {
 
     /** The classes whose tests have other names, or are split into several classes. */
     private static final Map<String, List<String>> TESTS = Map.of(
+            "core.state.LivenessTiming", List.of("observe.heartbeat.HeartbeatsTest"),
+            "observe.heartbeat.ApiServerContact", List.of("observe.heartbeat.HeartbeatsTest"),
             "observe.GroupPodReader", List.of("observe.ObserverTest"),
             "reconcile.Reconciliation", List.of("reconcile.ReconciliationTest", "reconcile.ReconciliationErrorsTest",
                     "reconcile.ReconciliationPermitsTest", "simulation.NodePoolCostTest"),

@@ -50,10 +50,10 @@ class CachedFenceEvaluatorTest {
 
     @BeforeEach
     void miss_the_heartbeats_of_the_node() {
-        heartbeats.missing("w1", heartbeats.asking());
+        heartbeats.onNotFound("w1", heartbeats.now());
         while (seconds.get() < DOWN_AFTER.toSeconds()) {
             seconds.addAndGet(5);
-            heartbeats.missing("w1", heartbeats.asking());
+            heartbeats.onNotFound("w1", heartbeats.now());
         }
         api.methods.add(Manifests.read("""
                 metadata: {name: power, uid: m}
@@ -241,10 +241,10 @@ class CachedFenceEvaluatorTest {
     /** Only a live read of its Lease shows whether the node stops sending heartbeats. */
     @Test
     void a_node_that_still_sends_heartbeats_requires_a_live_read() {
-        heartbeats.read(Manifests.read("""
+        heartbeats.onRead(Manifests.read("""
                 metadata: {name: w1, resourceVersion: '5'}
                 spec: {renewTime: '2026-11-24T12:00:00.000000Z'}
-                """, Lease.class), heartbeats.asking());
+                """, Lease.class), heartbeats.now());
         reconcileLive(fence("a", "[]"));
 
         assertThat(isPlannedFromCache()).isFalse();

@@ -76,10 +76,10 @@ class NodeFenceReconcilerTest {
     /** Nothing is heard of the node meanwhile, and the API server answers. */
     private void pass(int seconds) {
         for (var passed = 0; passed < seconds; passed += 5) {
-            heartbeats.missing("w1", heartbeats.asking());
+            heartbeats.onNotFound("w1", heartbeats.now());
             time.addAndGet(TimeUnit.SECONDS.toNanos(5));
         }
-        heartbeats.missing("w1", heartbeats.asking());
+        heartbeats.onNotFound("w1", heartbeats.now());
     }
 
     private NodeFenceReconciler operator(Heartbeats heartbeats) { return operator(heartbeats, Duration.ZERO); }
@@ -595,7 +595,7 @@ class NodeFenceReconcilerTest {
                 .add(new Taint("NoExecute", "node.kubernetes.io/out-of-service", null, "quorate"));
         look();
         pass(60);
-        heartbeats.contact(heartbeats.asking(), 10);
+        heartbeats.onProbe(heartbeats.now(), 10);
         renewed(1);
         api.leases.get("w1").getMetadata().setResourceVersion("11");
 

@@ -72,7 +72,7 @@ abstract class ReconciliationFixture {
         var events = new Events(api, clock, _ -> {});
         var fences = new NodeFenceReconciler(real,
                 new FenceReading(real, clock, heartbeats, DOWN_AFTER, new BrakeReading(100, List::of)),
-                new FenceActor(real, "quorate-system", heartbeats::silent), events, clock, "quorate-system",
+                new FenceActor(real, "quorate-system", heartbeats::overdue), events, clock, "quorate-system",
                 () -> informers);
         loop = new GroupLoop(reads, observer,
                 new Actor(api, groupRecords, nodeRecords, "quorate-system", clock, Agents.NONE),
@@ -146,7 +146,7 @@ abstract class ReconciliationFixture {
     void advanceSeconds(int seconds) {
         for (var left = seconds; left > 0; left--) {
             nanoTime.addAndGet(Duration.ofSeconds(1).toNanos());
-            heartbeats.contact();
+            heartbeats.onProbe(heartbeats.now(), Long.MAX_VALUE);
         }
     }
 

@@ -52,8 +52,8 @@ class ReconciliationPermitsTest extends ReconciliationFixture {
 
     @Test
     void a_group_that_has_become_ready_queues_like_other_idle_groups() throws InterruptedException {
-        heartbeats.contact(nanoTime.get(), 0);
-        heartbeats.told(Manifests.read(
+        heartbeats.onProbe(nanoTime.get(), 0);
+        heartbeats.onWatchEvent(Manifests.read(
                 "{metadata: {name: w1, resourceVersion: '1'}, spec: {renewTime: '2026-01-01T00:00:00.000000Z'}}",
                 Lease.class));
         pod("db-0");

@@ -26,7 +26,7 @@ final class FalseFences {
     /** Nodes of which an operator has heard in spite of such a fence. */
     Set<String> knownTo(Heartbeats heartbeats) {
         return world.machines.values().stream().filter(m -> m.fencedInVain && world.server.nodes.containsKey(m.node))
-                .map(m -> m.node).filter(n -> heartbeats.of(n).heardWithin(SimulatedOperator.DOWN_AFTER))
+                .map(m -> m.node).filter(n -> heartbeats.of(n).isAlive(SimulatedOperator.DOWN_AFTER))
                 .collect(Collectors.toSet());
     }
 

@@ -8,7 +8,6 @@ import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.PersistedVote;
-import io.quorate.observe.heartbeat.Silence;
 import io.quorate.observe.node.Nodes;
 import io.quorate.record.GroupRecords;
 import io.quorate.record.NodeRecords;
@@ -76,9 +75,9 @@ final class Recovery {
         }
     }
 
-    /** Whether a node fell silent together with most others. Its groups are triggered only once that silence is believed. */
+    /** Whether a node is overdue but still within its allowance. Its groups are triggered only at its deadline. */
     private boolean isSilenceUndecided() {
-        return !new Silence(operator.heartbeats).changed().containsAll(operator.heartbeats.silent());
+        return !operator.heartbeats.timedOut().containsAll(operator.heartbeats.overdue());
     }
 
     private void round() {

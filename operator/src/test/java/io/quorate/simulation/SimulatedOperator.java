@@ -6,6 +6,7 @@ import io.quorate.agents.AgentRegistry;
 import io.quorate.agents.AgentSyncHandler;
 import io.quorate.core.report.Report;
 import io.quorate.core.state.Agents;
+import io.quorate.core.state.LivenessTiming;
 import io.quorate.core.step.FailedSteps;
 import io.quorate.core.step.Step;
 import io.quorate.observe.Observer;
@@ -60,7 +61,7 @@ final class SimulatedOperator {
      */
     private record Reading(long renewedAt, long late) {}
 
-    private static final long LATE = (long) (Heartbeats.LATE.toMillis() * 1.01);
+    private static final long LATE = (long) (LivenessTiming.MAX_GAP.toMillis() * 1.01);
 
     final String name;
     final OperatorClock clock;
@@ -100,7 +101,7 @@ final class SimulatedOperator {
         var reporter = new Reporter(connection, clock, events);
         fences = new NodeFenceReconciler(connection, new FenceReading(connection, clock, heartbeats, DOWN_AFTER,
                 new BrakeReading(100, List::of)),
-                new FenceActor(connection, World.SYSTEM, heartbeats::silent), events, clock, World.SYSTEM,
+                new FenceActor(connection, World.SYSTEM, heartbeats::overdue), events, clock, World.SYSTEM,
                 () -> informers);
         loop = new GroupLoop(reads, observer, actor, reporter, events, fences, book, heartbeats,
                 Integer.MAX_VALUE);

@@ -2,7 +2,7 @@ package io.quorate.simulation;
 
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.quorate.observe.heartbeat.Heartbeats;
+import io.quorate.core.state.LivenessTiming;
 import io.quorate.observe.node.Nodes;
 import io.quorate.watch.CacheEvent;
 import java.net.InetAddress;
@@ -161,7 +161,7 @@ final class World {
             judge.check();
             for (var operator : watching) {
                 operator.informers.deliver(prompt);
-                operator.heartbeats.contact(operator.heartbeats.asking(), server.version());
+                operator.heartbeats.onProbe(operator.heartbeats.now(), server.version());
                 for (var lease : server.leases.values()) {
                     if (!operator.informers.isStalled(SimulatedInformers.Kind.LEASES)
                             && (prompt || random.nextInt(10) < 8)) {
@@ -169,6 +169,13 @@ final class World {
                         var node = lease.getMetadata().getName();
                         operator.read(node, heard(node), millis);
                     }
+                }
+                if (operator.heartbeats.beginList()) {
+                    server.leases.keySet().stream().map(node -> asks(operator, node)).forEach(question -> {
+                        question.served();
+                        question.answered();
+                    });
+                    operator.heartbeats.onList(List.copyOf(server.leases.values()), operator.heartbeats.now());
                 }
                 operator.informers.runTimers();
             }
@@ -179,7 +186,7 @@ final class World {
     /** Time passes in which nobody reaches the API server; what runs, runs on. */
     void away(int seconds) {
         agents.advance(seconds * 1000L, List.of(), false);
-        if (seconds > Heartbeats.GAP.toSeconds()) {
+        if (seconds > LivenessTiming.MAX_GAP.toSeconds()) {
             backAt = millis;
         }
     }

@@ -40,8 +40,8 @@
 - {rule: what is paused is left alone without quorum as well, file: core/owners/Situation.java, find: "case PAUSED -> Optional.empty();", replace: "case PAUSED -> Optional.of(ReleaseReason.QuorumLost);"}
 - {rule: a frozen group is left alone, file: core/owners/Situation.java, find: "declared().quorum().onLoss() == QuorumPolicy.OnLoss.SUSPEND ?", replace: "true ?"}
 - {rule: a taint under which the node renews is not believed, file: core/owners/Situation.java, find: "node.outOfService() == OutOfService.UNCONTRADICTED", replace: "node.outOfService() != OutOfService.ABSENT"}
-- {rule: a kubelet that renews seldom is not taken for dead between two renewals, file: core/owners/Situation.java, find: "|| n.heartbeat().slow() && n.heartbeat().heardWithin(state.downAfter())", replace: ""}
-- {rule: a kubelet that renews seldom is taken for dead in the end, file: core/owners/Situation.java, find: "n.heartbeat().renewedWithin(since)", replace: "n.heartbeat().heardWithin(since)"}
+- {rule: a kubelet that renews seldom is not taken for dead between two renewals, file: core/owners/Situation.java, find: "|| n.heartbeat().slow() && n.heartbeat().isAlive(state.downAfter())", replace: ""}
+- {rule: a kubelet that renews seldom is taken for dead in the end, file: core/owners/Situation.java, find: "n.heartbeat().renewedWithin(since)", replace: "n.heartbeat().isAlive(since)"}
 - {rule: a replacement under the same Node object is no deletion, file: core/owners/Situation.java, find: "&& !uid.equals(state.node(instance.node()).machine().nodeUid())", replace: ""}
 - {rule: the floor looks at the status, file: core/owners/Situation.java, find: "Math.max(state.shownEpoch(), ", replace: "Math.max(0, "}
 - {rule: the floor looks at what the nodes have voted for, file: core/owners/Situation.java, find: "state.agents().voters().newerEpoch()", replace: "0L"}

@@ -1,5 +1,5 @@
 - {rule: another machine is not fenced for the last one of its name, file: core/proof/Fencing.java, find: "&& !s.replaced(instance) && !s.sealable(instance)", replace: "&& !s.sealable(instance)"}
-- {rule: nobody knows whether a silent node has stopped something, file: core/proof/Fencing.java, find: "n.heartbeat().heardWithin(s.state().downAfter())", replace: "true"}
+- {rule: nobody knows whether a silent node has stopped something, file: core/proof/Fencing.java, find: "n.heartbeat().isAlive(s.state().downAfter())", replace: "true"}
 - {rule: a fence covers only what is deleted, file: core/proof/Fencing.java, find: "return deleted && !s.replaced", replace: "return !s.replaced"}
 - {rule: the node record notes a fence before it is asked for, file: core/proof/Fencing.java, find: "return noted.isPresent() ?", replace: "return false ?"}
 - {rule: a node that answers is fenced only when a stop is overdue, file: core/proof/Fencing.java, find: "|| overdue(s, instance) &&", replace: "|| deleted &&"}
@@ -33,7 +33,7 @@
 - {rule: a fence is of one boot, file: core/proof/Settlement.java, find: ".filter(f -> instance.bootAtDelete().filter(f.machine().bootId()::equals).isPresent())", replace: ""}
 - {rule: only a fence that succeeded is evidence, file: core/proof/Settlement.java, find: "f.state() == ObservedFence.State.SUCCEEDED", replace: "true"}
 - {rule: a fenced boot that is heard of runs, file: core/proof/Settlement.java, find: ".filter(f -> !heard(s, node, f.machine().bootId()))", replace: ""}
-- {rule: a fenced boot that is heard of runs though it is not Ready, file: core/proof/Settlement.java, find: "node.heartbeat().heardWithin(s.state().downAfter())", replace: "s.online(node.name())"}
+- {rule: a fenced boot that is heard of runs though it is not Ready, file: core/proof/Settlement.java, find: "node.heartbeat().isAlive(s.state().downAfter())", replace: "s.online(node.name())"}
 - {rule: an instance is where its pod is bound, file: core/proof/Settlement.java, find: "settle(s, located(s, i))", replace: "settle(s, i)"}
 - {rule: a pod is stopped on the replacement machine before the old one counts, file: core/proof/Settlement.java, find: "pod.filter(StopProof::shows).flatMap(ObservedPod::deletedAt)", replace: "pod.flatMap(ObservedPod::deletedAt)"}
 - {rule: a replaced machine has time to stop its pod, file: core/proof/Settlement.java, find: "s.replacementIsEvidence(instance) && !hasTimeToStop(s, instance)", replace: "s.replacementIsEvidence(instance)"}

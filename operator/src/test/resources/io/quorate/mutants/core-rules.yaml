@@ -142,7 +142,7 @@
 - {rule: a stranger is kept by the finalizer, file: core/rules/UngatedPods.java, find: ".filter(p -> !p.held() && !p.deleted())", replace: ".filter(p -> false)"}
 - {rule: a stranger goes into the record, file: core/rules/UngatedPods.java, find: "if (s.ungated().isEmpty())", replace: "if (true)"}
 - {rule: an instance that is not ready any more is left for as long as the group says, file: core/rules/Unready.java, find: "d -> !d.isAfter(s.state().now())", replace: "d -> true"}
-- {rule: what runs on a silent node is not called unready, file: core/rules/Unready.java, find: "&& s.state().node(instance.node()).heartbeat().heardWithin(s.state().downAfter())", replace: ""}
+- {rule: what runs on a silent node is not called unready, file: core/rules/Unready.java, find: "&& s.state().node(instance.node()).heartbeat().isAlive(s.state().downAfter())", replace: ""}
 - {rule: withdrawn votes do not resume within the epoch, file: core/rules/VotingRecordUpdates.java, find: "|| recorded.filter(VotingRecord::isWithdrawn).isPresent()", replace: ""}
 - {rule: a pod that is no longer guarded withdraws the votes, file: core/rules/VotingRecordUpdates.java, find: "observations.pods().unguarded().contains(pod)", replace: "false"}
 - {rule: early voting record only for a pod with the agent volume, file: core/rules/VotingRecordUpdates.java, find: "&& s.state().surroundings().podsWithAgentVolume().contains(instance.podUid())", replace: ""}

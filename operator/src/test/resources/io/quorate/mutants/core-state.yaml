@@ -13,3 +13,7 @@
 - {rule: some container must be reported, file: core/state/StopProof.java, find: "c.state() != ObservedContainer.State.UNREPORTED", replace: "true"}
 - {rule: what no record knows is recorded before its end is believed, file: core/state/StopProof.java, find: "return shows(pod) && !pod.held();", replace: "return shows(pod);"}
 - {rule: only a terminal phase proves a stop, file: core/state/StopProof.java, find: "pod.deleted() && pod.terminal() &&", replace: "pod.deleted() &&"}
+- {rule: after an outage nodes get time to reconnect, file: core/state/LivenessTiming.java, find: "Kind.UNPROVEN, unrenewedFor, interval, delayed", replace: "Kind.UNPROVEN, unrenewedFor, interval, slack"}
+- {rule: a slow node is not lost between two renewals, file: core/state/LivenessTiming.java, find: "excess <= 0", replace: "true"}
+- {rule: a mass silence is believed later, file: core/state/LivenessTiming.java, find: "renewal.beforeMassSilence()", replace: "false"}
+- {rule: an uncertain interval gives a node more time, file: core/state/LivenessTiming.java, find: "possible.compareTo(slack) > 0", replace: "false"}

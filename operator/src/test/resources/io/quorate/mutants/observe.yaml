@@ -7,7 +7,7 @@
 - {rule: a lost record is made anew with the owners that were in force, file: observe/Observer.java, find: "new Recorded.Absent(owners(group))", replace: "recorded"}
 - {rule: a deletion is seen before the boot that it is noted with, file: observe/Observer.java, find: "readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights,", replace: "readable(told(recorded.value(), group), seen.unreadable), seen.sights, podReader.read(api, declared, record, recorded.uid(), optional).observed(),"}
 - {rule: a group made anew does not begin below what its pods show, file: observe/Observer.java, find: "mapToLong(p -> PodReading.epoch(p).orElse(0))", replace: "mapToLong(p -> 0)"}
-- {rule: a Lease is asked for at each look, file: observe/Observer.java, find: "api.nodeLease(name).ifPresentOrElse(l -> heartbeats.read(l, asked), () -> heartbeats.missing(name, asked));", replace: ""}
+- {rule: a Lease is asked for at each look, file: observe/Observer.java, find: "api.nodeLease(name).ifPresentOrElse(l -> heartbeats.onRead(l, asked), () -> heartbeats.onNotFound(name, asked));", replace: ""}
 - {rule: the Lease is read when a seal is to prove a stop, file: observe/Observer.java, find: "heartbeats.isUnreadSince(node, api.observedSince())", replace: "false"}
 - {rule: nodes of instances are looked at after they left the list, file: observe/Observer.java, find: "record.instances().stream().map(Instance::node).filter(n -> !n.isEmpty()).forEach(nodes::add);", replace: ""}
 - {rule: a node record that cannot be read stops the group, file: observe/Observer.java, find: "return unreadable.isEmpty() ||", replace: "return true ||"}
@@ -29,28 +29,6 @@
 - {rule: reservations count while a node's pods cannot be read, file: observe/capacity/RoomReading.java, find: "on(node, record, List::of)", replace: "ObservedNode.Room.AMPLE"}
 - {rule: whom the scheduler would evict takes no room, file: observe/capacity/RoomReading.java, find: "|| l.priority() >= priority)", replace: "|| true)"}
 - {rule: no other group is counted as evicted, file: observe/capacity/RoomReading.java, find: "!l.group().isEmpty() || l.priority()", replace: "l.priority()"}
-- {rule: silence is confirmed by a read, file: observe/heartbeat/Heartbeats.java, find: "Math.max(0, beat.readAt() - Math.max(sightedSince, beat.seenAt()))", replace: "nanoTime.getAsLong() - Math.max(sightedSince, beat.seenAt())"}
-- {rule: an answer is as old as its question, file: observe/heartbeat/Heartbeats.java, find: "Math.max(before.readAt(), askedAt)", replace: "now"}
-- {rule: an answer that another has overtaken says nothing, file: observe/heartbeat/Heartbeats.java, find: "askedAt <= before.takenAt() && version < before.version()", replace: "false"}
-- {rule: after blindness nothing is known of any node, file: observe/heartbeat/Heartbeats.java, find: "if (now - contact > GAP.toNanos())", replace: "if (false)"}
-- {rule: after blindness nodes take their time to say that they are ready, file: observe/heartbeat/Heartbeats.java, find: "Math.max(allBackSince(), notReadySince", replace: "Math.max(sightedSince, notReadySince"}
-- {rule: a kubelet has time to correct an unknown status, file: observe/heartbeat/Heartbeats.java, find: "- delay.multipliedBy(2).toNanos()", replace: ""}
-- {rule: after blindness nodes take their time to come back, file: observe/heartbeat/Heartbeats.java, find: "silence.minus(delay).minus(slack)", replace: "silence.minus(slack)"}
-- {rule: a node that renews less often is not lost between two renewals, file: observe/heartbeat/Heartbeats.java, find: "return more <= 0 ? Duration.ZERO :", replace: "return true ? Duration.ZERO :"}
-- {rule: an uncertain renewal interval does not shorten a mass silence, file: observe/heartbeat/Heartbeats.java, find: "withMostNodes ||", replace: ""}
-- {rule: as long as an operator knows few renewals of a node it does not believe that one is late, file: observe/heartbeat/Heartbeats.java, find: "possible.compareTo(slack) > 0", replace: "false"}
-- {rule: renewals that nobody could see give no more time, file: observe/heartbeat/Heartbeats.java, find: "? beat.pace().afterConnectionLoss()", replace: "? beat.pace()"}
-- {rule: renewals that only a look finds give no more time, file: observe/heartbeat/Heartbeats.java, find: ".withLiveRead(written(lease))", replace: ".withWatchEvent(written(lease))"}
-- {rule: a Lease seen for the first time proves nothing, file: observe/heartbeat/Heartbeats.java, find: "!renewed.isEmpty() && isNew(version, now)", replace: "!renewed.isEmpty() && (before == null || isNew(version, now))"}
-- {rule: a renewal that may be old proves nothing, file: observe/heartbeat/Heartbeats.java, find: "m.revision() < version && now", replace: "now"}
-- {rule: a watch that is behind tells nothing, file: observe/heartbeat/Heartbeats.java, find: "|| version(lease) < before.version()", replace: ""}
-- {rule: a renewal seen again is not a new one, file: observe/heartbeat/Heartbeats.java, find: "if (before != null && before.renewed().equals(renewed)) {", replace: "if (false) {"}
-- {rule: who comes back last is not lost for that, file: observe/heartbeat/Heartbeats.java, find: "beat.seenAt() - together < 0", replace: "together == nanoTime.getAsLong()"}
-- {rule: nodes that are gone are not among the silent, file: observe/heartbeat/Heartbeats.java, find: "beats.keySet().stream().filter(n -> !beats.get(n).missing()).toList()", replace: "java.util.List.copyOf(beats.keySet())"}
-- {rule: who is late is silent with the others, file: observe/heartbeat/Heartbeats.java, find: "due.compareTo(down) > 0 ? down : due", replace: "down"}
-- {rule: a renewal under the taint is remembered, file: observe/heartbeat/Heartbeats.java, find: "return !last.isEmpty() && !last.equals(renewal);", replace: "return false;"}
-- {rule: a node that seems silent is asked for, file: observe/heartbeat/Heartbeats.java, find: "|| quiet >= counts && beat.readAt() - beat.seenAt() < counts", replace: ""}
-- {rule: a silent node is asked for in each look, file: observe/heartbeat/Heartbeats.java, find: "(beat.readAt() - since < 0 ||", replace: "(false ||"}
 - {rule: a node that renews less often than its Lease says is not lost between two renewals, file: observe/heartbeat/RenewIntervalEstimator.java, find: "&& d.compareTo(MAX_INTERVAL) <= 0", replace: "&& false"}
 - {rule: a late renewal gives no more time, file: observe/heartbeat/RenewIntervalEstimator.java, find: ".sorted()", replace: ".sorted(java.util.Comparator.reverseOrder())"}
 - {rule: a kubelet that starts anew renews no more often for that, file: observe/heartbeat/RenewIntervalEstimator.java, find: ".skip(gaps.size() - MIN_SAMPLES)", replace: ""}
@@ -96,9 +74,9 @@
 - {rule: who waits for a volume that is being made is not unschedulable, file: observe/workload/PodReading.java, find: "(c.getMessage() == null || EVERYWHERE.stream().noneMatch(c.getMessage()::contains))", replace: "true"}
 - {rule: failures of init containers count, file: observe/workload/PodReading.java, find: "return Stream.concat(pod.getStatus().getInitContainerStatuses().stream(), pod.getStatus().getContainerStatuses().stream());", replace: "return pod.getStatus().getContainerStatuses().stream();"}
 - {rule: a deletion is timed from when it was first seen, file: observe/workload/PodTimes.java, find: "new Sample(Math.min(f.at(), current.at()), f.firstSeen())", replace: "current"}
-- {rule: while nobody could tell of a stop none is overdue, file: observe/workload/PodTimes.java, find: ".filter(t -> t.firstSeen() >= heartbeats.heardSince(pod.node().orElse(\"\")))", replace: ""}
-- {rule: a node that is back has time to stop what was deleted while it was away, file: observe/workload/PodTimes.java, find: "heartbeats.heardSince(pod.node().orElse(\"\"))", replace: "heartbeats.heardSince(\"\")"}
-- {rule: a scheduler that was cut off refuses what it does not know, file: observe/workload/PodTimes.java, find: "p.node().isPresent() ? first.at() : Math.max(first.at(), heartbeats.allBackSince())", replace: "first.at()"}
+- {rule: while nobody could tell of a stop none is overdue, file: observe/workload/PodTimes.java, find: ".filter(t -> t.firstSeen() >= heartbeats.aliveSince(pod.node().orElse(\"\")))", replace: ""}
+- {rule: a node that is back has time to stop what was deleted while it was away, file: observe/workload/PodTimes.java, find: "heartbeats.aliveSince(pod.node().orElse(\"\"))", replace: "heartbeats.aliveSince(\"\")"}
+- {rule: a scheduler that was cut off refuses what it does not know, file: observe/workload/PodTimes.java, find: "p.node().isPresent() ? first.at() : Math.max(first.at(), heartbeats.recoveredAt())", replace: "first.at()"}
 - {rule: the wait at the gate is no time of a start, file: observe/workload/PodTimes.java, find: "if (!p.ready() && !p.gate())", replace: "if (!p.ready())"}
 - {rule: only the volumes of listed drivers are exclusive, file: observe/workload/SharedVolumes.java, find: "!exclusiveDrivers.contains(csi.getDriver())", replace: "false"}
 - {rule: a ReadWriteMany volume is shared, file: observe/workload/SharedVolumes.java, find: "volume.getAccessModes().contains(READ_WRITE_MANY)", replace: "false"}
@@ -110,3 +88,27 @@
 - {rule: a Job that runs already does not give way to what comes after it, file: observe/workload/WorkloadReading.java, find: "running.isEmpty() ? lasting : running", replace: "lasting"}
 - {rule: a pod that its StatefulSet removes is not let through, file: observe/workload/WorkloadReading.java, find: "found.kept().filter(k -> !k.equals(pod.getMetadata().getName()))", replace: "found.kept().filter(k -> false)"}
 - {rule: a Deployment that adds a pod beside the old one is refused, file: observe/workload/WorkloadReading.java, find: "return !surge.toString().matches(\"0+%?\");", replace: "return false;"}
+- {rule: silence is confirmed by a read, file: observe/heartbeat/Heartbeats.java, find: "return assess(facts, facts.confirmedAt());", replace: "return assess(facts, now());"}
+- {rule: a late watch event confirms no silence, file: observe/heartbeat/Heartbeats.java, find: "readAt.orElse(renewedAt)", replace: "readAt.orElse(now())"}
+- {rule: a response is as old as its request, file: observe/heartbeat/Heartbeats.java, find: "Math.max(before.confirmedAt(), sentAt)", replace: "now()"}
+- {rule: an overtaken response is ignored, file: observe/heartbeat/Heartbeats.java, find: "if (!overtaken)", replace: "if (true)"}
+- {rule: after an outage nodes get time to become Ready, file: observe/heartbeat/Heartbeats.java, find: "node, recoveredAt(), sentAt", replace: "node, contact.connectedSince(), sentAt"}
+- {rule: a kubelet has time to correct an unknown status, file: observe/heartbeat/Heartbeats.java, find: "+ 2 * timing.recoveryDelay().toNanos()", replace: ""}
+- {rule: an outage does not lengthen the estimated interval, file: observe/heartbeat/Heartbeats.java, find: "? facts.estimator().afterConnectionLoss()", replace: "? facts.estimator()"}
+- {rule: a live read does not lengthen the estimated interval, file: observe/heartbeat/Heartbeats.java, find: ".withLiveRead(", replace: ".withWatchEvent("}
+- {rule: a Lease without a date proves nothing, file: observe/heartbeat/Heartbeats.java, find: "written.isPresent()", replace: "lease.exists()"}
+- {rule: a renewal is not dated before the previous one, file: observe/heartbeat/Heartbeats.java, find: "time >= before.renewedAt()", replace: "true"}
+- {rule: an outdated watch event is ignored, file: observe/heartbeat/Heartbeats.java, find: "&& lease.version() >= before.lease().version()", replace: ""}
+- {rule: a renewal that is read again is not a new one, file: observe/heartbeat/Heartbeats.java, find: "if (before != null && before.lease().renewal().equals(lease.renewal())) {", replace: "if (false) {"}
+- {rule: the last node to return from a mass silence is not lost, file: observe/heartbeat/Heartbeats.java, find: "facts.renewedAt() < massSilenceAt", replace: "massSilenceAt == now()"}
+- {rule: deleted nodes are no mass silence, file: observe/heartbeat/Heartbeats.java, find: "facts -> facts.lease().exists()", replace: "facts -> true"}
+- {rule: a late node counts towards a mass silence, file: observe/heartbeat/Heartbeats.java, find: "timing.lateAfter(", replace: "timing.overdueAfter("}
+- {rule: a stalled watch is no mass silence, file: observe/heartbeat/Heartbeats.java, find: "massSilenceAt = confirmedMassSilenceAt;", replace: ""}
+- {rule: a confirmed mass silence is remembered, file: observe/heartbeat/Heartbeats.java, find: "confirmedMassSilenceAt = now();", replace: ""}
+- {rule: a renewal under the taint is remembered, file: observe/heartbeat/Heartbeats.java, find: "return !last.isEmpty() && !last.equals(renewal);", replace: "return false;"}
+- {rule: a Lease is read at its deadline, file: observe/heartbeat/Heartbeats.java, find: "|| isOverdue(facts, now()) != isOverdue(facts, facts.confirmedAt()) || isSilent(facts, now()) != isSilent(facts, facts.confirmedAt())", replace: ""}
+- {rule: an overdue Lease is read in each live pass, file: observe/heartbeat/Heartbeats.java, find: "isUnreadSince(node, oldestUsableRead)", replace: "false"}
+- {rule: an outage makes all nodes unproven, file: observe/heartbeat/ApiServerContact.java, find: "if (now - lastResponse > MAX_GAP)", replace: "if (false)"}
+- {rule: a renewal that is seen late keeps its age, file: observe/heartbeat/ApiServerContact.java, find: "probe.revision() >= resourceVersion", replace: "false"}
+- {rule: a vague date proves nothing, file: observe/heartbeat/ApiServerContact.java, find: "latest - probe.sentAt() <= MAX_GAP", replace: "true"}
+- {rule: revisions from before a restore are forgotten, file: observe/heartbeat/ApiServerContact.java, find: "earlier.revision() > revision", replace: "false"}

@@ -33,7 +33,7 @@ final class Attempts {
 
     /** These are all fences that there are. */
     void see(List<NodeFence> all) {
-        var now = heartbeats.asking();
+        var now = heartbeats.now();
         var there = all.stream().map(f -> f.getMetadata().getUid()).collect(Collectors.toSet());
         first.keySet().removeIf(s -> !there.contains(s.fence()));
         refused.keySet().removeIf(s -> !there.contains(s.fence()));
@@ -73,7 +73,7 @@ final class Attempts {
         return Optional.ofNullable(first.get(sight)).map(this::ago);
     }
 
-    private Duration ago(long time) { return Duration.ofNanos(heartbeats.asking() - time); }
+    private Duration ago(long time) { return Duration.ofNanos(heartbeats.now() - time); }
 
     /** How long the fence has been known. */
     Duration known(NodeFence fence) {

@@ -52,7 +52,7 @@ public final class FenceReading {
         this.heartbeats = heartbeats;
         this.downAfter = downAfter;
         attempts = new Attempts(heartbeats);
-        leases = new SingleFlight<>(heartbeats::asking);
+        leases = new SingleFlight<>(heartbeats::now);
     }
 
     /**
@@ -64,10 +64,10 @@ public final class FenceReading {
     public FenceState of(List<NodeFence> all, NodeFence fence, Optional<Node> node, List<FencingMethod> methods,
             boolean awaited) {
         var name = fence.getSpec().node();
-        leases.get(name, heartbeats.asking(), () -> {
-            var now = heartbeats.asking();
+        leases.get(name, heartbeats.now(), () -> {
+            var now = heartbeats.now();
             var lease = api.nodeLease(name);
-            lease.ifPresentOrElse(l -> heartbeats.read(l, now), () -> heartbeats.missing(name, now));
+            lease.ifPresentOrElse(l -> heartbeats.onRead(l, now), () -> heartbeats.onNotFound(name, now));
             return lease;
         });
         return heard(all, fence, node, methods, awaited);
@@ -143,10 +143,10 @@ public final class FenceReading {
             return Presence.ANEW;
         }
         var beat = heartbeats.of(name);
-        if (found.isEmpty() || beat.silence().compareTo(downAfter) >= 0) {
+        if (found.isEmpty() || beat.isSilent(downAfter)) {
             return Presence.SILENT;
         }
-        return beat.heardWithin(downAfter) ? Presence.HEARD : Presence.UNPROVEN;
+        return beat.isAlive(downAfter) ? Presence.HEARD : Presence.UNPROVEN;
     }
 
     private static Optional<String> refuted(NodeFence fence) {

@@ -9,7 +9,6 @@ import io.quorate.core.state.Heartbeat;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.OutOfService;
 import io.quorate.observe.heartbeat.Heartbeats;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,7 +47,7 @@ public final class Nodes {
         var sights = fences.stream().map(f -> Fences.sight(f, boot, heartbeats, methods)).toList();
         var fencer = Fences.fencer(found, methods, fences);
         if (found.isEmpty()) {
-            return new ObservedNode(name, false, new Machine("", "", "", "", ""), new Heartbeat.Unproven(Duration.ZERO),
+            return new ObservedNode(name, false, new Machine("", "", "", "", ""), Heartbeat.UNKNOWN,
                     false, heartbeats.notReadyFor(name, true, askedAt), false, Optional.empty(), OutOfService.ABSENT,
                     room, sights, fencer, record);
         }

@@ -44,7 +44,7 @@ public final class PodTimes {
      * began.
      *
      * @param now when the pods were read, on the wall clock that their deletion timestamps use
-     * @param nowNanos the same moment, from {@link Heartbeats#asking}
+     * @param nowNanos the same moment, from {@link Heartbeats#now}
      * @param observedSince the monotonic time at or after which the pods were in this state
      */
     public List<ObservedPod> withTimes(String group, List<ObservedPod> pods, Instant now, long nowNanos,
@@ -56,7 +56,7 @@ public final class PodTimes {
             if (!p.ready() && !p.gate()) {
                 var first = validSample(notReadySince, group, p).orElse(new Sample(nowNanos, nowNanos));
                 nextNotReady.put(p.uid(), first);
-                var from = p.node().isPresent() ? first.at() : Math.max(first.at(), heartbeats.allBackSince());
+                var from = p.node().isPresent() ? first.at() : Math.max(first.at(), heartbeats.recoveredAt());
                 pod = pod.notReadyFor(Duration.ofNanos(Math.max(0, observedSince - from)));
             }
             if (p.deletedAt().isPresent()) {
@@ -75,7 +75,7 @@ public final class PodTimes {
 
     private Optional<Sample> validSample(Map<String, Map<String, Sample>> times, String group, ObservedPod pod) {
         return Optional.ofNullable(times.getOrDefault(group, Map.of()).get(pod.uid()))
-                .filter(t -> t.firstSeen() >= heartbeats.heardSince(pod.node().orElse("")));
+                .filter(t -> t.firstSeen() >= heartbeats.aliveSince(pod.node().orElse("")));
     }
 
     private static void store(Map<String, Map<String, Sample>> times, String group, Map<String, Sample> next) {

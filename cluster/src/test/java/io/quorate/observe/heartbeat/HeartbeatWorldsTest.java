@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.quorate.core.state.Heartbeat;
+import io.quorate.core.state.LivenessTiming;
 import io.quorate.sampling.Shard;
 import io.quorate.sampling.Tags;
 import java.time.Duration;
@@ -77,7 +78,6 @@ class HeartbeatWorldsTest {
         private final Random random;
         private final long interval;
         private final Heartbeats heartbeats;
-        private final Silence silence;
         private long now;
         private long version = 100;
 
@@ -86,7 +86,6 @@ class HeartbeatWorldsTest {
             interval = List.of(10_000, 10_000, 12_500, 15_000, 25_000, 60_000).get(random.nextInt(6));
             heartbeats = new Heartbeats(() -> TimeUnit.MILLISECONDS.toNanos(now), Duration.ofMillis(DOWN_AFTER),
                     Duration.ofSeconds(60));
-            silence = new Silence(heartbeats);
         }
 
         static Optional<String> play(long seed) {
@@ -100,12 +99,12 @@ class HeartbeatWorldsTest {
             for (var renewal = 0; renewal < last; renewal++) {
                 var lease = renew();
                 pass(random.nextInt(500)); // the watch is on its way
-                heartbeats.told(lease);
-                silence.changed();
+                heartbeats.onWatchEvent(lease);
+                heartbeats.pollChanges();
                 var tries = renewal % 3 == 0 ? random.nextInt(7000) : 0;
                 for (var until = now + interval + random.nextInt((int) interval / 25) + tries; now < until;) {
                     pass(Math.min(1000, until - now));
-                    if (renewal >= FEW && (lost(lease) || !silence.changed().isEmpty())) {
+                    if (renewal >= FEW && (lost(lease) || !heartbeats.pollChanges().isEmpty())) {
                         return Optional.of("lost after renewal " + renewal);
                     }
                 }
@@ -116,7 +115,7 @@ class HeartbeatWorldsTest {
         /** By default after exactly as long as the operator is told to wait. */
         private Optional<String> death() {
             var lease = renew();
-            heartbeats.told(lease);
+            heartbeats.onWatchEvent(lease);
             var died = now;
             while (!lost(lease)) {
                 pass(100);
@@ -126,8 +125,8 @@ class HeartbeatWorldsTest {
         }
 
         private boolean lost(Lease lease) {
-            heartbeats.read(lease, heartbeats.asking());
-            return heartbeats.of("w1").silence().toMillis() >= DOWN_AFTER;
+            heartbeats.onRead(lease, heartbeats.now());
+            return heartbeats.of("w1").isSilent(Duration.ofMillis(DOWN_AFTER));
         }
 
         private Lease renew() {
@@ -139,7 +138,7 @@ class HeartbeatWorldsTest {
         private void pass(long time) {
             for (var left = time; left > 0; left -= 1000) {
                 now += Math.min(1000, left);
-                heartbeats.contact(heartbeats.asking(), version);
+                heartbeats.onProbe(heartbeats.now(), version);
             }
         }
     }
@@ -191,7 +190,7 @@ class HeartbeatWorldsTest {
                 case 5, 6, 7, 8 -> renew();
                 case 9, 10, 11 -> told();
                 case 12 -> watch.clear();
-                case 13, 14, 15 -> asked.add(new Question(now, heartbeats.asking(), Optional.empty()));
+                case 13, 14, 15 -> asked.add(new Question(now, heartbeats.now(), Optional.empty()));
                 case 16, 17, 18 -> any(asked).ifPresent(q -> served.add(new Question(q.askedAt(), q.asking(), last)));
                 case 19, 20, 21 -> any(served).ifPresent(this::answer);
                 case 22 -> away(1 + random.nextInt(40));
@@ -206,7 +205,7 @@ class HeartbeatWorldsTest {
         private void told() {
             while (!watch.isEmpty()) {
                 var renewal = watch.removeFirst();
-                heartbeats.told(renewal.lease());
+                heartbeats.onWatchEvent(renewal.lease());
                 known = Math.max(known, renewal.madeAt());
                 if (random.nextBoolean()) {
                     return;
@@ -217,7 +216,7 @@ class HeartbeatWorldsTest {
         private void pass(int seconds) {
             for (var second = 0; second < seconds; second++) {
                 now++;
-                heartbeats.contact(heartbeats.asking(), version);
+                heartbeats.onProbe(heartbeats.now(), version);
             }
         }
 
@@ -235,33 +234,36 @@ class HeartbeatWorldsTest {
 
         private void away(int seconds) {
             now += seconds;
-            if (seconds > Heartbeats.GAP.toSeconds()) {
+            if (seconds > LivenessTiming.MAX_GAP.toSeconds()) {
                 backAt = now;
             }
-            heartbeats.contact(heartbeats.asking(), version);
+            heartbeats.onProbe(heartbeats.now(), version);
         }
 
         /** As a look does: an answer is taken in, then all is read off. */
         private void answer(Question question) {
-            question.found().ifPresentOrElse(r -> heartbeats.read(r.lease(), question.asking()),
-                    () -> heartbeats.missing("w1", question.asking()));
+            question.found().ifPresentOrElse(r -> heartbeats.onRead(r.lease(), question.asking()),
+                    () -> heartbeats.onNotFound("w1", question.asking()));
             question.found().ifPresent(r -> known = Math.max(known, r.madeAt()));
             answered.add(question.askedAt());
             var said = heartbeats.of("w1");
-            var silence = said.silence().toSeconds();
-            var since = backAt + (said instanceof Heartbeat.Unproven ? delay : 0);
+            var silence = said.unrenewedFor().minus(said.allowance()).toSeconds();
+            var ago = said.unrenewedFor();
+            var since = backAt + (said.kind() == Heartbeat.Kind.UNPROVEN ? delay : 0);
             if (silence > 0
                     && answered.tailSet(question.askedAt()).stream().noneMatch(u -> quiet(since, u, silence))) {
                 wrong = "silent for " + silence + " s at most until " + answered.last() + ", and renewed at "
                         + renewals;
             }
-            if (said instanceof Heartbeat.Heard(Duration ago, Duration _)
-                    && renewals.floor(now) < question.askedAt() - ago.toSeconds() - Heartbeats.LATE.toSeconds()) {
+            if (said.kind() == Heartbeat.Kind.HEARD
+                    && renewals.floor(now) < question.askedAt() - ago.toSeconds()
+                            - LivenessTiming.MAX_GAP.toSeconds()) {
                 wrong = "heard of " + ago.toSeconds() + " s before " + question.askedAt() + ", and renewed at "
                         + renewals;
             }
-            if (said instanceof Heartbeat.Unproven && question.found()
-                    .filter(r -> r.madeAt() > backAt && now - r.madeAt() < Heartbeats.LATE.toSeconds()).isPresent()) {
+            if (said.kind() == Heartbeat.Kind.UNPROVEN && question.found()
+                    .filter(r -> r.madeAt() > backAt && now - r.madeAt() < LivenessTiming.MAX_GAP.toSeconds())
+                    .isPresent()) {
                 wrong = "nothing is known at " + now + ", and renewed at " + renewals;
             }
             tainted(question);

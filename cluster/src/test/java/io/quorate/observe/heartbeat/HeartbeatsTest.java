@@ -28,7 +28,6 @@ class HeartbeatsTest {
     private final Map<String, Lease> leases = new HashMap<>();
     private int version;
     private Integer duration = 40;
-    private final Silence silence = new Silence(heartbeats);
 
     @Test
     void a_node_is_unproven_until_a_new_renewal_is_seen() {
@@ -69,7 +68,7 @@ class HeartbeatsTest {
         for (int renewal = 1; renewal <= 10; renewal++) {
             inContact(12);
 
-            assertThat(silence.changed()).isEmpty();
+            assertThat(heartbeats.pollChanges()).isEmpty();
             assertThat(look("w1")).isEqualTo(heard(12));
             lease("w1", 10 + 12 * renewal);
         }
@@ -82,17 +81,17 @@ class HeartbeatsTest {
         duration = lasts;
         for (int renewal = 1; renewal <= 5; renewal++) {
             inContact(interval);
-            assertThat(silence.changed()).isEmpty();
+            assertThat(heartbeats.pollChanges()).isEmpty();
             assertThat(look("w1").silence()).isLessThan(Duration.ofSeconds(20));
             lease("w1", renewal);
         }
         if (down < 1000) {
             inContact(down - 1);
-            assertThat(silence.changed()).isEmpty();
+            assertThat(heartbeats.pollChanges()).isEmpty();
             assertThat(look("w1").silence()).isLessThan(Duration.ofSeconds(20));
 
             inContact(1);
-            assertThat(silence.changed()).containsExactly("w1");
+            assertThat(heartbeats.pollChanges()).containsExactly("w1");
             assertThat(look("w1").silence()).isEqualTo(Duration.ofSeconds(20));
         }
     }
@@ -104,19 +103,19 @@ class HeartbeatsTest {
             int down) {
         for (int renewal = 0; renewal <= 6; renewal++) {
             if (renewal > 3) {
-                assertThat(silence.changed()).isEmpty();
+                assertThat(heartbeats.pollChanges()).isEmpty();
             }
             assertThat(look("w1").silence()).isLessThan(Duration.ofSeconds(20));
             lease("w1", interval * renewal);
-            silence.changed();
+            heartbeats.pollChanges();
             inContact(interval);
         }
         inContact(down - interval - 1);
-        assertThat(silence.changed()).isEmpty();
+        assertThat(heartbeats.pollChanges()).isEmpty();
 
         inContact(1);
 
-        assertThat(silence.changed()).containsExactly("w1");
+        assertThat(heartbeats.pollChanges()).containsExactly("w1");
         assertThat(look("w1").silence()).isEqualTo(Duration.ofSeconds(20));
     }
 
@@ -182,7 +181,7 @@ class HeartbeatsTest {
 
         inContact(80);
 
-        assertThat(look("w1")).isEqualTo(unproven(20));
+        assertThat(look("w1")).isEqualTo(new Verdict(Heartbeat.Kind.UNCERTAIN_INTERVAL, Duration.ofSeconds(20)));
     }
 
     @Test
@@ -211,8 +210,10 @@ class HeartbeatsTest {
         }
         inContact(24);
 
-        assertThat(look("w1")).isEqualTo(new Heartbeat.Heard(Duration.ofSeconds(24), Duration.ofSeconds(30)));
-        assertThat(heartbeats.believedAfter("w1")).isEqualTo(Duration.ofSeconds(50));
+        assertThat(look("w1")).isEqualTo(heard(0));
+        inContact(26);
+        nodes.stream().skip(1).forEach(n -> lease(n, 5));
+        assertThat(look("w1")).isEqualTo(heard(20));
     }
 
     @Test
@@ -315,17 +316,121 @@ class HeartbeatsTest {
 
     /** The watch may have been silent, without an error, while everything else answered. */
     @Test
-    void a_renewal_that_may_be_old_proves_nothing() {
+    void a_renewal_that_the_watch_delivers_late_keeps_its_age() {
         proven("w1");
         var old = made("w1", 20);
-        inContact(7);
+        inContact(30);
 
-        assertThat(heartbeats.told(old)).isFalse();
-        inContact(61);
+        assertThat(heartbeats.onWatchEvent(old)).isFalse();
 
-        assertThat(look("w1")).isEqualTo(unproven(1));
-        lease("w1", 30);
-        assertThat(look("w1")).isEqualTo(heard(0));
+        assertThat(heartbeats.of("w1").unrenewedFor()).as("before a read").isZero();
+        assertThat(look("w1")).isEqualTo(heard(29));
+    }
+
+    @Test
+    void a_node_stays_online_without_the_watch() {
+        proven("w1");
+        inContact(10);
+        made("w1", 20);
+        inContact(9);
+
+        assertThat(look("w1")).isEqualTo(heard(8));
+    }
+
+    @Test
+    void a_renewal_between_two_distant_probes_proves_nothing() {
+        proven("w1", "w2");
+        made("w1", 20);
+        for (var second = 0; second < 7; second++) {
+            clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
+            look("w2");
+        }
+        inContact(1);
+
+        assertThat(look("w1")).isEqualTo(unproven(0));
+    }
+
+    @Test
+    void a_restore_that_no_probe_has_seen_does_not_backdate_a_renewal() {
+        proven("w1");
+        inContact(30);
+        lease("w1", 20);
+        inContact(1);
+        version = 0;
+
+        made("w1", 30);
+
+        assertThat(look("w1")).isEqualTo(unproven(0));
+    }
+
+    @Test
+    void revisions_from_before_a_restore_date_no_renewal() {
+        proven("w2", "w3");
+        inContact(30);
+        version = 0;
+
+        made("w1", 30);
+        inContact(1);
+
+        assertThat(look("w1")).isEqualTo(unproven(0));
+    }
+
+    @Test
+    void a_renewal_that_is_found_just_before_it_times_out_does_not_hide_the_loss() {
+        proven("w1");
+        inContact(10);
+        made("w1", 20);
+        inContact(20);
+        assertThat(heartbeats.pollChanges()).containsExactly("w1");
+        assertThat(look("w1")).isEqualTo(heard(19));
+
+        inContact(1);
+
+        assertThat(heartbeats.pollChanges()).containsExactly("w1");
+    }
+
+    @Test
+    void a_lasting_mass_silence_is_checked_once_a_minute() {
+        proven("w1", "w2", "w3", "w4", "w5");
+        var lists = 0;
+        for (var second = 0; second < 600; second++) {
+            inContact(1);
+            if (heartbeats.beginList()) {
+                heartbeats.onList(List.copyOf(leases.values()), heartbeats.now());
+                lists++;
+            }
+        }
+
+        assertThat(lists).isEqualTo(12);
+    }
+
+    @Test
+    void a_first_renewal_is_reported_even_if_a_read_finds_it() {
+        inContact(1);
+        made("w1", 0);
+        look("w1");
+
+        assertThat(heartbeats.pollChanges()).containsExactly("w1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, HEARD", "false, MASS_SILENCE"})
+    void a_list_tells_a_stalled_watch_from_a_mass_silence(boolean othersRenew, Heartbeat.Kind expected) {
+        var others = List.of("w2", "w3", "w4", "w5");
+        proven("w1", "w2", "w3", "w4", "w5");
+        inContact(10);
+        assertThat(heartbeats.beginList()).isFalse();
+        others.stream().filter(_ -> othersRenew).forEach(node -> made(node, 20));
+        inContact(4);
+        assertThat(heartbeats.pollChanges()).isEmpty();
+
+        assertThat(heartbeats.beginList()).isTrue();
+        heartbeats.onList(List.copyOf(leases.values()), heartbeats.now());
+        inContact(6);
+        others.forEach(node -> made(node, 30));
+        heartbeats.onList(List.copyOf(leases.values()), heartbeats.now());
+
+        assertThat(look("w1").kind()).isEqualTo(expected);
     }
 
     @Test
@@ -344,9 +449,9 @@ class HeartbeatsTest {
 
         gone("w1");
 
-        assertThat(look("w1")).isInstanceOf(Heartbeat.Unproven.class);
+        assertThat(look("w1")).isEqualTo(unproven(0));
         assertThat(lease("w1", 20)).isTrue();
-        assertThat(look("w1")).isInstanceOf(Heartbeat.Heard.class);
+        assertThat(look("w1")).isEqualTo(heard(0));
     }
 
     /** It may have been made at any time while nothing could be seen. */
@@ -365,7 +470,7 @@ class HeartbeatsTest {
         var old = made("w1", 0);
         inContact(300);
 
-        heartbeats.told(old);
+        heartbeats.onWatchEvent(old);
         inContact(62);
 
         assertThat(look("w1")).isEqualTo(unproven(2));
@@ -394,51 +499,51 @@ class HeartbeatsTest {
 
         inContact(8);
 
-        assertThat(heartbeats.of("w1")).isEqualTo(heard(12));
-        assertThat(heartbeats.quiet("w1")).hasSeconds(20);
+        assertThat(heartbeats.of("w1").unrenewedFor()).hasSeconds(12);
+        assertThat(heartbeats.overdue()).containsExactly("w1");
     }
 
     /** It renews every 10 s, and is silent after 20. */
     @Test
     void a_lease_is_asked_for_when_it_should_have_been_renewed() {
-        assertThat(heartbeats.due("w1", heartbeats.asking())).isTrue();
+        assertThat(heartbeats.isReadDue("w1", heartbeats.now())).isTrue();
         proven("w1");
-        var began = heartbeats.asking();
+        var began = heartbeats.now();
         inContact(9);
-        assertThat(heartbeats.due("w1", heartbeats.asking())).isFalse();
+        assertThat(heartbeats.isReadDue("w1", heartbeats.now())).isFalse();
         inContact(1);
-        assertThat(heartbeats.due("w1", heartbeats.asking())).isTrue();
-        assertThat(heartbeats.due("w1", began)).as("it may still be late").isFalse();
+        assertThat(heartbeats.isReadDue("w1", heartbeats.now())).isTrue();
+        assertThat(heartbeats.isReadDue("w1", began)).as("it may still be late").isFalse();
         inContact(10);
-        assertThat(heartbeats.due("w1", began)).as("its silence counts from now on").isTrue();
+        assertThat(heartbeats.isReadDue("w1", began)).as("its silence counts from now on").isTrue();
         look("w1");
-        assertThat(heartbeats.due("w1", began)).isFalse();
+        assertThat(heartbeats.isReadDue("w1", began)).isFalse();
         inContact(1);
-        assertThat(heartbeats.due("w1", heartbeats.asking())).isTrue();
+        assertThat(heartbeats.isReadDue("w1", heartbeats.now())).isTrue();
     }
 
     @Test
     void an_answer_that_comes_late_proves_no_silence_on_its_way() {
         proven("w1");
         inContact(1);
-        var asked = heartbeats.asking();
+        var asked = heartbeats.now();
         inContact(20);
 
-        heartbeats.read(leases.get("w1"), asked);
+        heartbeats.onRead(leases.get("w1"), asked);
 
-        assertThat(heartbeats.of("w1")).isEqualTo(heard(1));
+        assertThat(heartbeats.of("w1").unrenewedFor()).hasSeconds(1);
     }
 
     @Test
     void of_two_answers_the_older_one_may_come_last() {
         proven("w1");
-        var asked = heartbeats.asking();
+        var asked = heartbeats.now();
         var older = leases.get("w1");
         inContact(10);
         lease("w1", 20);
         inContact(4);
 
-        heartbeats.read(older, asked);
+        heartbeats.onRead(older, asked);
 
         assertThat(look("w1")).isEqualTo(heard(4));
     }
@@ -451,7 +556,7 @@ class HeartbeatsTest {
         lease("w1", 20);
         inContact(4);
 
-        assertThat(heartbeats.told(older)).isFalse();
+        assertThat(heartbeats.onWatchEvent(older)).isFalse();
 
         assertThat(look("w1")).isEqualTo(heard(4));
     }
@@ -498,12 +603,12 @@ class HeartbeatsTest {
     @Test
     void after_a_gap_in_contact_a_kubelet_has_three_times_as_long_to_correct_an_unknown_status() {
         away(60);
-        assertThat(heartbeats.unknownFor("w1", heartbeats.asking())).isZero();
+        assertThat(heartbeats.unknownFor("w1", heartbeats.now())).isZero();
 
         inContact(180);
-        assertThat(heartbeats.unknownFor("w1", heartbeats.asking())).isZero();
+        assertThat(heartbeats.unknownFor("w1", heartbeats.now())).isZero();
         inContact(4);
-        assertThat(heartbeats.unknownFor("w1", heartbeats.asking())).hasSeconds(4);
+        assertThat(heartbeats.unknownFor("w1", heartbeats.now())).hasSeconds(4);
     }
 
     // ---- out-of-service
@@ -555,26 +660,26 @@ class HeartbeatsTest {
         proven("w2");
         inContact(18);
         lease("w2", 20);
-        assertThat(silence.changed()).isEmpty();
+        assertThat(heartbeats.pollChanges()).isEmpty();
 
         inContact(2);
 
-        assertThat(silence.changed()).containsExactly("w1");
-        assertThat(silence.changed()).isEmpty();
+        assertThat(heartbeats.pollChanges()).containsExactly("w1");
+        assertThat(heartbeats.pollChanges()).isEmpty();
         lease("w1", 20);
-        assertThat(silence.changed()).containsExactly("w1");
-        assertThat(silence.changed()).isEmpty();
+        assertThat(heartbeats.pollChanges()).containsExactly("w1");
+        assertThat(heartbeats.pollChanges()).isEmpty();
     }
 
     @Test
     void a_node_never_heard_of_falls_silent_too() {
         lease("w1", 0);
-        inContact(18);
-        assertThat(silence.changed()).isEmpty();
+        inContact(78);
+        assertThat(heartbeats.pollChanges()).isEmpty();
 
         inContact(2);
 
-        assertThat(silence.changed()).containsExactly("w1");
+        assertThat(heartbeats.pollChanges()).containsExactly("w1");
     }
 
     @Test
@@ -582,10 +687,10 @@ class HeartbeatsTest {
         proven("w1");
 
         away(60);
-
-        assertThat(silence.changed()).isEmpty();
-        inContact(20);
-        assertThat(silence.changed()).containsExactly("w1");
+        inContact(79);
+        assertThat(heartbeats.pollChanges()).isEmpty();
+        inContact(1);
+        assertThat(heartbeats.pollChanges()).containsExactly("w1");
     }
 
     // ---- most nodes at once
@@ -598,9 +703,9 @@ class HeartbeatsTest {
         lease("w5", 20);
         inContact(12);
 
-        assertThat(look("w1")).isEqualTo(new Heartbeat.MassSilence(Duration.ofSeconds(58)));
+        assertThat(look("w1")).isEqualTo(massSilence(58));
         assertThat(look("w4")).isEqualTo(heard(12));
-        assertThat(silence.changed()).isEmpty();
+        assertThat(heartbeats.pollChanges()).isEmpty();
 
         for (int second = 0; second < 58; second += 2) {
             inContact(2);
@@ -608,8 +713,8 @@ class HeartbeatsTest {
             lease("w5", 30 + second);
         }
 
-        assertThat(look("w1")).isEqualTo(heard(80));
-        assertThat(silence.changed()).containsExactlyInAnyOrder("w1", "w2", "w3");
+        assertThat(look("w1")).isEqualTo(massSilence(0));
+        assertThat(heartbeats.pollChanges()).containsExactlyInAnyOrder("w1", "w2", "w3");
     }
 
     /** After one long gap the node may be one that renews seldom. That must not shorten the wait that the others get. */
@@ -621,9 +726,9 @@ class HeartbeatsTest {
         Stream.of(nodes).forEach(n -> lease(n, 23));
 
         inContact(79);
-        assertThat(look("w1")).isEqualTo(unproven(19));
+        assertThat(look("w1")).isEqualTo(massSilence(1));
         inContact(1);
-        assertThat(look("w1")).isEqualTo(unproven(20));
+        assertThat(look("w1")).isEqualTo(massSilence(0));
     }
 
     @Test
@@ -637,8 +742,8 @@ class HeartbeatsTest {
 
         inContact(20);
 
-        assertThat(look("w1")).isEqualTo(heard(120));
-        assertThat(look("w3")).isEqualTo(new Heartbeat.MassSilence(Duration.ofSeconds(60)));
+        assertThat(look("w1")).isEqualTo(massSilence(-40));
+        assertThat(look("w3")).isEqualTo(massSilence(60));
     }
 
     @Test
@@ -655,8 +760,8 @@ class HeartbeatsTest {
         inContact(11);
 
         assertThat(look("w1")).as("silent for 20 s, when the last of the others was heard 12 s ago")
-                .isEqualTo(new Heartbeat.MassSilence(Duration.ofSeconds(60)));
-        assertThat(silence.changed()).isEmpty();
+                .isEqualTo(massSilence(60));
+        assertThat(heartbeats.pollChanges()).isEmpty();
     }
 
     /** Each renews soon after its Lease was seen first, and then as always. */
@@ -667,14 +772,14 @@ class HeartbeatsTest {
         inContact(2);
         nodes.forEach(n -> lease(n, 10));
         inContact(9);
-        assertThat(silence.changed()).isEmpty();
+        assertThat(heartbeats.pollChanges()).isEmpty();
         inContact(1);
         nodes.stream().skip(1).forEach(n -> lease(n, 20));
 
         inContact(10);
 
         assertThat(look("w1")).isEqualTo(heard(20));
-        assertThat(silence.changed()).containsExactly("w1");
+        assertThat(heartbeats.pollChanges()).containsExactly("w1");
     }
 
     @Test
@@ -686,12 +791,12 @@ class HeartbeatsTest {
             }
         }
         inContact(25);
-        assertThat(silence.changed()).isEmpty();
+        assertThat(heartbeats.pollChanges()).isEmpty();
         Stream.of("w1", "w2", "w3", "w4").forEach(n -> lease(n, 55));
         inContact(1);
 
-        assertThat(look("w5")).isEqualTo(new Heartbeat.MassSilence(Duration.ofSeconds(54)));
-        assertThat(silence.changed()).isEmpty();
+        assertThat(look("w5")).isEqualTo(massSilence(54));
+        assertThat(heartbeats.pollChanges()).isEmpty();
 
         inContact(12);
         Stream.of("w2", "w3", "w4").forEach(n -> lease(n, 68));
@@ -742,7 +847,7 @@ class HeartbeatsTest {
 
     /** The node renews, and the watch tells it at once. */
     private boolean lease(String node, ZonedDateTime renewed) {
-        return heartbeats.told(made(node, renewed));
+        return heartbeats.onWatchEvent(made(node, renewed));
     }
 
     /** The node renews, and the watch tells nothing. */
@@ -759,23 +864,27 @@ class HeartbeatsTest {
 
     private void gone(String node) {
         leases.remove(node);
-        heartbeats.gone(node);
+        heartbeats.onDeleted(node);
     }
 
     /** The Lease is read, and the answer comes at once. */
-    private Heartbeat look(String node) {
-        var asked = heartbeats.asking();
+    private Verdict look(String node) {
+        var asked = heartbeats.now();
         if (leases.containsKey(node)) {
-            heartbeats.read(leases.get(node), asked);
+            heartbeats.onRead(leases.get(node), asked);
         } else {
-            heartbeats.missing(node, asked);
+            heartbeats.onNotFound(node, asked);
         }
-        // One test covers whether an unproven node has missed its first renewal.
         var heartbeat = heartbeats.of(node);
-        return heartbeat instanceof Heartbeat.Unproven ? new Heartbeat.Unproven(heartbeat.silence()) : heartbeat;
+        var counted = heartbeat.unrenewedFor().minus(heartbeat.allowance());
+        return new Verdict(heartbeat.kind(),
+                counted.isNegative() && heartbeat.kind() != Heartbeat.Kind.MASS_SILENCE ? Duration.ZERO : counted);
     }
 
-    private Duration notReadyFor(boolean ready) { return heartbeats.notReadyFor("w1", ready, heartbeats.asking()); }
+    /** @param silence what counts towards the grace period */
+    private record Verdict(Heartbeat.Kind kind, Duration silence) {}
+
+    private Duration notReadyFor(boolean ready) { return heartbeats.notReadyFor("w1", ready, heartbeats.now()); }
 
     /** Time passes, and the API server answers each second. */
     private void inContact(int seconds) {
@@ -787,10 +896,18 @@ class HeartbeatsTest {
     /** Time passes, and the API server answers at the end of it. */
     private void away(int seconds) {
         clock.addAndGet(TimeUnit.SECONDS.toNanos(seconds));
-        heartbeats.contact(heartbeats.asking(), version);
+        heartbeats.onProbe(heartbeats.now(), version);
     }
 
-    private static Heartbeat heard(int secondsAgo) { return new Heartbeat.Heard(Duration.ofSeconds(secondsAgo)); }
+    private static Verdict heard(int secondsAgo) {
+        return new Verdict(Heartbeat.Kind.HEARD, Duration.ofSeconds(secondsAgo));
+    }
 
-    private static Heartbeat unproven(int seconds) { return new Heartbeat.Unproven(Duration.ofSeconds(seconds)); }
+    private static Verdict unproven(int seconds) {
+        return new Verdict(Heartbeat.Kind.UNPROVEN, Duration.ofSeconds(seconds));
+    }
+
+    private static Verdict massSilence(int secondsLeft) {
+        return new Verdict(Heartbeat.Kind.MASS_SILENCE, Duration.ofSeconds(20 - secondsLeft));
+    }
 }

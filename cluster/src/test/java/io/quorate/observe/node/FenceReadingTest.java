@@ -211,7 +211,7 @@ class FenceReadingTest {
         var own = fence("own", "b1", "");
         for (var renewal = 0; renewal < 3; renewal++) {
             time.addAndGet(TimeUnit.SECONDS.toNanos(25));
-            heartbeats.contact(heartbeats.asking(), 0);
+            heartbeats.onProbe(heartbeats.now(), 0);
             client.resource(Manifests.read("""
                     metadata: {name: w1, namespace: kube-node-lease}
                     spec: {leaseDurationSeconds: 100, renewTime: '2026-11-24T03:00:0%d.000000Z'}

@@ -101,7 +101,7 @@ class FencesTest {
                 .isEqualTo(State.SUCCEEDED);
         assertThat(Fences.sight(method, Optional.of("b1"), heartbeats, List.of()).state()).isEqualTo(State.SUCCEEDED);
 
-        heartbeats.missing("w1", heartbeats.asking());
+        heartbeats.onNotFound("w1", heartbeats.now());
         assertThat(Fences.sight(word, Optional.of("b1"), heartbeats, List.of()).state()).as("its Lease is gone")
                 .isEqualTo(State.SUCCEEDED);
     }
@@ -118,9 +118,9 @@ class FencesTest {
     }
 
     private static void renewed(Heartbeats heartbeats, int second) {
-        heartbeats.read(new LeaseBuilder().withNewMetadata().withName("w1").endMetadata().withNewSpec()
+        heartbeats.onRead(new LeaseBuilder().withNewMetadata().withName("w1").endMetadata().withNewSpec()
                 .withRenewTime(ZonedDateTime.parse("2026-01-01T00:00:0" + second + "Z")).endSpec().build(),
-                heartbeats.asking());
+                heartbeats.now());
     }
 
     private static NodeFence said(String succeeded, String reason, String spec, String renewal) {

@@ -64,7 +64,7 @@ class PodTimesTest {
     void after_a_time_without_an_answer_it_counts_anew() {
         end("db", "1", 30, 0);
         time.set(TimeUnit.SECONDS.toNanos(100));
-        heartbeats.contact();
+        heartbeats.onProbe(heartbeats.now(), Long.MAX_VALUE);
 
         assertThat(times
                 .withTimes("db", List.of(pod("1", 30, NOW.plusSeconds(100))), NOW.plusSeconds(100), time.get(),
@@ -140,7 +140,7 @@ class PodTimesTest {
     }
 
     private void renew(String renewed) {
-        heartbeats.read(new LeaseBuilder().withNewMetadata().withName("n1").endMetadata().withNewSpec()
+        heartbeats.onRead(new LeaseBuilder().withNewMetadata().withName("n1").endMetadata().withNewSpec()
                 .withRenewTime(ZonedDateTime.parse(renewed)).endSpec().build(), time.get());
     }
 
@@ -159,7 +159,7 @@ class PodTimesTest {
         for (var passed = time.get(); passed <= TimeUnit.SECONDS.toNanos(seconds); passed += TimeUnit.SECONDS
                 .toNanos(1)) {
             time.set(passed);
-            heartbeats.contact();
+            heartbeats.onProbe(heartbeats.now(), Long.MAX_VALUE);
         }
     }
 

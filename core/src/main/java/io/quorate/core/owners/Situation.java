@@ -331,7 +331,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
         // A kubelet that the operator could not observe gets the time for one renewal.
         return node(node).filter(n -> n.standing(state.grace()).unseen() && !n.heartbeat().missedFirstRenewal()
                 || n.heartbeat().renewedWithin(since)
-                || n.heartbeat().slow() && n.heartbeat().heardWithin(state.downAfter())).isPresent();
+                || n.heartbeat().slow() && n.heartbeat().isAlive(state.downAfter())).isPresent();
     }
 
     /** Whether it is halted by now, and for good once its licence is sealed. */

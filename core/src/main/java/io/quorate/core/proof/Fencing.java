@@ -109,7 +109,7 @@ public final class Fencing {
     /** The node answers, and the stop does not come to an end. Of a silent one nobody knows. */
     public static boolean overdue(Situation s, Instance instance) {
         return !instance.settled() && s.node(instance.node())
-                .filter(n -> n.heartbeat().heardWithin(s.state().downAfter())).isPresent()
+                .filter(n -> n.heartbeat().isAlive(s.state().downAfter())).isPresent()
                 && deadline(s, instance).filter(d -> !d.isAfter(s.state().now())).isPresent();
     }
 

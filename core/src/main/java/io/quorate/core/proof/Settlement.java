@@ -69,7 +69,7 @@ public final class Settlement {
      */
     private static boolean heard(Situation s, ObservedNode node, String boot) {
         return node.exists() && node.machine().bootId().equals(boot)
-                && node.heartbeat().heardWithin(s.state().downAfter());
+                && node.heartbeat().isAlive(s.state().downAfter());
     }
 
     /**

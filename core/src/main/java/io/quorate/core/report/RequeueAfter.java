@@ -18,7 +18,6 @@ import io.quorate.core.rules.Stopping;
 import io.quorate.core.rules.Unready;
 import io.quorate.core.rules.WorkloadFailure;
 import io.quorate.core.spec.Declaration;
-import io.quorate.core.state.Heartbeat;
 import io.quorate.core.state.NodeHealth;
 import io.quorate.core.state.Recorded;
 import io.quorate.core.step.Refusal;
@@ -120,21 +119,12 @@ public final class RequeueAfter {
         var node = s.state().node(name);
         var grace = s.state().grace();
         // The node's record follows its heartbeats, also while this group counts the node as isolated.
-        switch (node.standing(grace)) {
-            case SUSPECT -> in(grace.minus(node.notReadyFor()));
-            case UNPROVEN -> in(grace.minus(node.heartbeat().silence()));
-            case MASS_SILENCE -> {
-                if (node.heartbeat() instanceof Heartbeat.MassSilence(Duration rest)) {
-                    in(rest);
-                }
-            }
-            case ONLINE, NOT_READY -> {
-                if (node.silent(s.state().downAfter())) {
-                    in(grace.minus(node.heartbeat().silence()));
-                }
-            }
-            case SILENT, APART, NO_NODE -> {
-            }
+        var health = node.standing(grace);
+        if (health == NodeHealth.SUSPECT) {
+            in(grace.minus(node.notReadyFor()));
+        }
+        if (node.exists() && !node.heartbeat().isAlive(s.state().downAfter())) {
+            in(node.heartbeat().untilSilent(grace));
         }
     }
 

@@ -6,6 +6,7 @@ import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.NodeRecord;
+import io.quorate.core.state.LivenessTiming;
 import io.quorate.core.state.NodeHealth;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.ObservedPod;
@@ -25,7 +26,7 @@ import java.util.Optional;
 public final class Revocation {
 
     /** A Lease is read only when its renewal is due, so a heartbeat that seems new can be this old. */
-    private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration RENEWAL_INTERVAL = LivenessTiming.DEFAULT_INTERVAL;
     /** A heartbeat this long after a kubelet's last one was sent after that kubelet had failed. */
     private static final Duration MISSED_RENEWAL = RENEWAL_INTERVAL.plusSeconds(2);
 
@@ -73,7 +74,7 @@ public final class Revocation {
     }
 
     private static boolean isUnaffected(Situation s, ObservedNode other, ObservedNode failed) {
-        var silence = other.heartbeat().silence();
+        var silence = other.heartbeat().unrenewedFor().minus(other.heartbeat().slack());
         var maxSilence = silence.compareTo(RENEWAL_INTERVAL) > 0 ? silence : RENEWAL_INTERVAL;
         var renewedSince = !s.lost(failed.name()) || failed.silent(maxSilence.plus(MISSED_RENEWAL));
         return s.online(other.name()) && renewedSince

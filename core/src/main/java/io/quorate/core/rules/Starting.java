@@ -20,7 +20,6 @@ import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.ObservedPod;
 import io.quorate.core.step.Change;
 import io.quorate.core.step.Step;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -138,9 +137,7 @@ public final class Starting {
     private static Decision.Times times(Situation s) {
         var before = s.record().claim().filter(c -> c.state() == Claim.State.RELEASED);
         var heard = before.map(Claim::node).filter(s::lost).flatMap(s::node).map(ObservedNode::heartbeat)
-                .flatMap(h -> h instanceof Heartbeat.Heard(Duration ago, Duration _)
-                        ? Optional.of(s.state().now().minus(ago))
-                        : Optional.<Instant>empty());
+                .filter(h -> h.kind() != Heartbeat.Kind.UNPROVEN).map(h -> s.state().now().minus(h.unrenewedFor()));
         return new Decision.Times(heard, before.map(c -> s.record().since()), before.flatMap(c -> fence(s, c)),
                 Optional.empty());
     }

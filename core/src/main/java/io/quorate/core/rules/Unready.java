@@ -24,7 +24,7 @@ public final class Unready {
 
     private static boolean hasLostReadiness(Situation s, Instance instance) {
         return instance.readyAt().isPresent()
-                && s.state().node(instance.node()).heartbeat().heardWithin(s.state().downAfter())
+                && s.state().node(instance.node()).heartbeat().isAlive(s.state().downAfter())
                 && s.pod(instance).filter(p -> !p.ready() && !p.deleted()).isPresent();
     }
 

@@ -1,73 +1,62 @@
 package io.quorate.core.state;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
- * What the operator knows of a node's kubelet Lease, on its own monotonic clock; wall clocks are never compared.
+ * What the operator knows about a kubelet's Lease, on its own monotonic clock. {@link LivenessTiming#assess} creates it.
+ *
+ * @param unrenewedFor the time without a renewal, up to the last live read, and only while the operator was connected
+ * @param interval the time between two renewals of this node
+ * @param allowance how much longer than a grace period the Lease must stay unrenewed before the node counts as silent
  */
-public sealed interface Heartbeat {
+public record Heartbeat(Kind kind, Duration unrenewedFor, Duration interval, Duration allowance) {
+    /** The Lease has not been read. */
+    public static final Heartbeat UNKNOWN = new Heartbeat(Kind.UNPROVEN, Duration.ZERO, LivenessTiming.DEFAULT_INTERVAL,
+            Duration.ZERO);
 
-    /**
-     * A renewal was seen with our own eyes.
-     *
-     * @param ago how long before now
-     * @param slack how much longer than others the node may be silent, as it renews less often
-     */
-    record Heard(Duration ago, Duration slack) implements Heartbeat {
-
-        public Heard(Duration ago) { this(ago, Duration.ZERO); }
+    /** What the node counts as until it is silent. */
+    public enum Kind {
+        /** It has renewed its Lease since the operator connected. */
+        HEARD,
+        /** It may be alive or long dead: no such renewal is known. */
+        UNPROVEN,
+        /** It is overdue, but its few known renewals may mean that it has a longer interval. */
+        UNCERTAIN_INTERVAL,
+        /** It is overdue together with most nodes, which points to a failure of the control plane or the network. */
+        MASS_SILENCE
     }
 
-    /**
-     * No renewal seen since we can see at all: the node may be alive or long dead. So it is after a start of the operator
-     * and after the API server was away. Nor is it known after the first ones how often a node renews, and so when it is late.
-     *
-     * @param watchedFor how long we can see, less the time that a node may need to come back after an outage,
-     *            and its slack
-     * @param missedFirstRenewal whether the Lease has not changed for a whole renewal interval since the operator can see it
-     */
-    record Unproven(Duration watchedFor, boolean missedFirstRenewal) implements Heartbeat {
-        public Unproven(Duration watchedFor) { this(watchedFor, false); }
+    /** Describes a kubelet with default settings that last renewed its Lease this long ago. */
+    public static Heartbeat heard(Duration ago) {
+        return new Heartbeat(Kind.HEARD, ago, LivenessTiming.DEFAULT_INTERVAL, Duration.ZERO);
     }
 
-    /**
-     * It fell silent together with most nodes: that is more often our own blindness than their end, and is believed
-     * only {@code rest} from now.
-     */
-    record MassSilence(Duration rest) implements Heartbeat {}
-
-    /** See {@link Unproven}. */
-    default boolean missedFirstRenewal() { return false; }
-
-    /** Whether a renewal was seen lately: it runs, Ready or not. */
-    default boolean heardWithin(Duration time) {
-        return this instanceof Heard && silence().compareTo(time) < 0;
+    /** Returns the time until the node counts as silent unless it renews. Lease reads, triggers and requeues all follow this deadline. */
+    public Duration untilSilent(Duration grace) {
+        return grace.plus(allowance).minus(unrenewedFor);
     }
 
-    /** Whether there was a renewal in this time, however seldom there is one. */
-    default boolean renewedWithin(Duration time) {
-        return this instanceof Heard(Duration ago, Duration _) && ago.compareTo(time) < 0;
+    public boolean isSilent(Duration grace) { return unrenewedFor.compareTo(grace.plus(allowance)) >= 0; }
+
+    /** Returns whether the kubelet counts as running, whether or not the node is Ready. */
+    public boolean isAlive(Duration grace) {
+        return kind == Kind.HEARD && !isSilent(grace);
     }
 
-    /** How much longer than others the node may be silent, as far as that is known. */
-    default Duration slack() {
-        return Duration.ZERO;
+    public boolean renewedWithin(Duration time) { return kind == Kind.HEARD && unrenewedFor.compareTo(time) < 0; }
+
+    /** After an outage, a kubelet retries within 7 s, however short its interval is. It adds up to 4 % of jitter. */
+    public boolean missedFirstRenewal() {
+        var due = Collections.max(List.of(interval, LivenessTiming.DEFAULT_INTERVAL));
+        return kind == Kind.UNPROVEN && unrenewedFor.compareTo(due.plus(due.dividedBy(10))) > 0;
     }
 
-    /** Whether the node renews less often than a kubelet does by default. */
-    default boolean slow() {
-        return slack().isPositive();
+    /** Returns the allowance that the node has only because it renews less often than a kubelet does by default. */
+    public Duration slack() {
+        return kind == Kind.HEARD ? allowance : Duration.ZERO;
     }
 
-    /**
-     * How long nothing has been heard, at least; none while it is not believed. Where a node renews less often than a kubelet
-     * does by default, its slack is not counted: all limits are set for the default.
-     */
-    default Duration silence() {
-        return switch (this) {
-            case Heard(Duration ago, Duration slack) -> ago.compareTo(slack) > 0 ? ago.minus(slack) : Duration.ZERO;
-            case Unproven(Duration watchedFor, boolean _) -> watchedFor;
-            case MassSilence _ -> Duration.ZERO;
-        };
-    }
+    public boolean slow() { return slack().isPositive(); }
 }

@@ -87,10 +87,10 @@ public record ObservedNode(String name, boolean exists, Machine machine, Heartbe
         if (silent(grace)) {
             return NodeHealth.SILENT;
         }
-        if (heartbeat instanceof Heartbeat.Unproven) {
+        if (heartbeat.kind() == Heartbeat.Kind.UNPROVEN || heartbeat.kind() == Heartbeat.Kind.UNCERTAIN_INTERVAL) {
             return NodeHealth.UNPROVEN;
         }
-        if (heartbeat instanceof Heartbeat.MassSilence) {
+        if (heartbeat.kind() == Heartbeat.Kind.MASS_SILENCE) {
             return NodeHealth.MASS_SILENCE;
         }
         if (ready) {
@@ -101,7 +101,7 @@ public record ObservedNode(String name, boolean exists, Machine machine, Heartbe
 
     /** As it would be had it fallen silent that long ago. */
     public ObservedNode silentFor(Duration time) {
-        return new ObservedNode(name, exists, machine, new Heartbeat.Heard(time), false, time, cordoned, remediation,
+        return new ObservedNode(name, exists, machine, Heartbeat.heard(time), false, time, cordoned, remediation,
                 outOfService, room, fences, fencer, record);
     }
 
@@ -122,7 +122,7 @@ public record ObservedNode(String name, boolean exists, Machine machine, Heartbe
 
     /** Whether nothing has been heard of the kubelet for {@code grace} or longer. */
     public boolean silent(Duration grace) {
-        return heartbeat.silence().compareTo(grace) >= 0;
+        return heartbeat.isSilent(grace);
     }
 
     /** A fence, be it of an earlier boot, that may yet switch it off. */

@@ -31,9 +31,8 @@ class NetworkTest {
             var mark = scene.plane().audit().mark();
 
             wire.be(State.SILENT);
-            var read = wire.reads(scene.node(1).name());
-            scene.until("nodes seem silent, and are asked for again and again",
-                    s -> wire.reads(s.node(1).name()) >= read + 6);
+            // Several grace periods, in which only reads and lists of the Leases show that the nodes are alive.
+            scene.awaitRenewals(20);
 
             assertUndisturbed(scene, mark);
             scene.node(1).crash();
@@ -87,7 +86,7 @@ class NetworkTest {
             var mark = scene.plane().audit().mark();
 
             line.die();
-            scene.until("no answer comes", s -> operator.sinceContact().compareTo(SHORT) > 0);
+            scene.awaitRenewals(4);
             scene.until("it asks anew", s -> operator.sinceContact().compareTo(SHORT) < 0);
 
             assertUndisturbed(scene, mark);
