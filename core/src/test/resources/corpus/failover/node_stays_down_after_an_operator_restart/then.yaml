@@ -17,4 +17,4 @@ votes:
   n214: "counted, READY Eligible"
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
-look again: 15s
+look again: 1s

@@ -28,4 +28,4 @@ votes:
 not done:
   - "Start on n208: Unproven — Node n208 has not sent a heartbeat (Lease renewal) since the operator began watching. Its boot ID is boot-1."
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
-look again: 15s
+look again: 1s

@@ -128,9 +128,14 @@ public final class NodeFenceReconciler implements Reconciler<NodeFence> {
         awaited.forEach((name, groups) -> groups.remove(names.contains(name) ? NOBODY : group));
     }
 
+    /** Returns whether the watch has delivered the fence. If not, only the groups that wait for it reconcile it. */
+    boolean isWatched(String name) {
+        return cachedFences.isInCache(name);
+    }
+
     /** A group has begun to wait: does what is to be done about the fence, if its watch has told of it. It will tell. */
     public void lookIfTold(String name) {
-        if (cachedFences.isInCache(name)) {
+        if (isWatched(name)) {
             look(name);
         }
     }

@@ -36,6 +36,7 @@ public final class Reconciliation {
     private static final int MAX_PLANS = 32;
     private static final Done UNFINISHED = new Done(Outcome.UNFINISHED, Optional.of(Duration.ofMillis(200)));
     private static final Duration DELETION_POLL_INTERVAL = Duration.ofSeconds(15);
+    private static final Duration UNWATCHED_FENCE_POLL_INTERVAL = Duration.ofSeconds(1);
 
     private record StepFailure(Step step, ApiException error) {}
 
@@ -294,8 +295,10 @@ public final class Reconciliation {
 
     private Done done(Optional<Duration> statusDelay) {
         var deletion = Optional.of(DELETION_POLL_INTERVAL).filter(_ -> group.isMarkedForDeletion());
+        var fence = Optional.of(UNWATCHED_FENCE_POLL_INTERVAL)
+                .filter(_ -> !current.plan().report().fences().stream().allMatch(loop.fences::isWatched));
         return new Done(Outcome.SETTLED,
-                Stream.of(current.plan().lookAgain(), statusDelay, deletion).flatMap(Optional::stream)
+                Stream.of(current.plan().lookAgain(), statusDelay, deletion, fence).flatMap(Optional::stream)
                         .min(Duration::compareTo));
     }
 

@@ -65,7 +65,7 @@ class CostTest {
         failOver();
 
         assertThat(cluster.writes).hasSizeLessThanOrEqualTo(24);
-        assertThat(cluster.reads).hasSizeLessThanOrEqualTo(42);
+        assertThat(cluster.reads).hasSizeLessThanOrEqualTo(44);
     }
 
     @Test
@@ -76,7 +76,7 @@ class CostTest {
         failOver();
 
         assertThat(cluster.writes).hasSizeLessThanOrEqualTo(19);
-        assertThat(cluster.reads).hasSizeLessThanOrEqualTo(38);
+        assertThat(cluster.reads).hasSizeLessThanOrEqualTo(39);
     }
 
     private void failOver() {

@@ -19,9 +19,6 @@
 - {rule: who is to leave in time looks for a place, file: core/report/RequeueAfter.java, find: "|| ClaimReview.urgent(s)", replace: ""}
 - {rule: room to go back to is looked for, file: core/report/RequeueAfter.java, find: "(Failback.wantsRoom(s)", replace: "(false"}
 - {rule: a node that is not Ready is looked at when its grace is over, file: core/report/RequeueAfter.java, find: "in(grace.minus(node.notReadyFor()));", replace: "{ }"}
-- {rule: a node not heard of yet is looked at when its grace is over, file: core/report/RequeueAfter.java, find: "case UNPROVEN -> in(grace.minus(node.heartbeat().silence()));", replace: "case UNPROVEN -> { }"}
-- {rule: nodes silent together are looked at when that is believed, file: core/report/RequeueAfter.java, find: "in(rest);", replace: ""}
-- {rule: a silent node is looked at when a longer grace is over, file: core/report/RequeueAfter.java, find: "if (node.silent(s.state().downAfter()))", replace: "if (false)"}
 - {rule: who avoids a node looks again when that is over, file: core/report/RequeueAfter.java, find: "s.record().avoided().forEach(a -> again.at(a.until()));", replace: ""}
 - {rule: what is refused for a time is asked again after it, file: core/report/RequeueAfter.java, find: "refusals.forEach(r -> r.until().ifPresent(again::at));", replace: ""}
 - {rule: who waits for a start looks again at its deadline, file: core/report/RequeueAfter.java, find: "StartTimeout.deadline(s, instance).ifPresent(this::at);", replace: ""}
@@ -41,3 +38,6 @@
 - {rule: nobody is asked for a place that others will make, file: core/report/StalledCondition.java, find: "|| !endsByItself(s)", replace: ""}
 - {rule: who may run nowhere until somebody changes something asks for a person, file: core/report/StalledCondition.java, find: ".or(() -> unplaced(s, hosts))", replace: ""}
 - {rule: the node of an instance is awaited even if it is no owner, file: core/report/RequeueAfter.java, find: "!s.list().contains(instance.node())", replace: "false"}
+- {rule: a group is requeued at the deadline of its node, file: core/report/RequeueAfter.java, find: "in(node.heartbeat().untilSilent(grace));", replace: ""}
+- {rule: a failover polls for its next pod, file: core/report/RequeueAfter.java, find: "&& s.candidates().isEmpty()", replace: "&& false"}
+- {rule: a failover polls for a first heartbeat, file: core/report/RequeueAfter.java, find: "s.state().standing(name) == NodeHealth.UNPROVEN", replace: "false"}

@@ -6,6 +6,7 @@ import io.quorate.core.owners.Situation;
 import io.quorate.core.owners.Vacancy;
 import io.quorate.core.proof.Sequence;
 import io.quorate.core.reason.Reason;
+import io.quorate.core.record.Decision;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.Workload;
 import io.quorate.core.rules.ClaimReview;
@@ -40,8 +41,10 @@ public final class RequeueAfter {
     /** Other pods, which use the capacity that a group would move to, are not watched either. */
     private static final Duration FOR_ROOM = Duration.ofMinutes(1);
 
-    /** A failover waits for at most one Lease renewal in this way. */
-    private static final Duration FOR_HEARTBEATS = Duration.ofSeconds(1);
+    /** Covers a fence or the elections of the control plane. A pod that takes longer is missing for another reason. */
+    private static final Duration NEXT_POD_EXPECTED = Duration.ofMinutes(1);
+    /** For the short waits of a failover: a Lease renewal, or the next pod. */
+    private static final Duration DURING_FAILOVER = Duration.ofSeconds(1);
 
     private final Situation s;
     private Optional<Duration> soonest = Optional.empty();
@@ -69,10 +72,10 @@ public final class RequeueAfter {
         if (again.wantsRoom(report, refusals)) {
             again.in(FOR_ROOM);
         }
-        if (Revocation.needsPolling(s) || again.awaitsFirstRenewal()) {
-            again.in(FOR_HEARTBEATS);
+        if (Revocation.needsPolling(s) || again.awaitsFirstRenewal() || again.awaitsWatchEvent(report)) {
+            again.in(DURING_FAILOVER);
         }
-        // No event tells when all agents stop syncing.
+        // Only the agents keep this group running, so check that they still sync.
         if (!s.quorum().yes() && s.holdsVotes()) {
             again.in(WAITING);
         }
@@ -96,6 +99,32 @@ public final class RequeueAfter {
                 .filter(n -> n.standing(s.state().grace()) == NodeHealth.UNPROVEN
                         && !n.heartbeat().missedFirstRenewal())
                 .isPresent());
+    }
+
+    /** Returns whether a failover waits for an owner's first heartbeat or for the next pod. Their watches may have died with the node. */
+    private boolean awaitsWatchEvent(Report report) {
+        var record = s.record();
+        if (s.declared().run() != Declaration.Run.ALWAYS
+                || report.condition(ConditionType.Ready).answer() == Report.Answer.TRUE) {
+            return false;
+        }
+        if (record.claim().filter(claim -> s.isDown(claim.node())).isEmpty()) {
+            return awaitsLaterResource();
+        }
+        return Lists.any(s.list(),
+                name -> s.state().standing(name) == NodeHealth.UNPROVEN
+                        && !s.state().node(name).heartbeat().missedFirstRenewal())
+                || record.held().isEmpty() && record.unsettled().isEmpty() && s.candidates().isEmpty()
+                        && s.state().now().isBefore(record.since().plus(NEXT_POD_EXPECTED));
+    }
+
+    /** The workloads of a group start one after the other, each when a watch shows that it can. */
+    private boolean awaitsLaterResource() {
+        return s.declared().workloads().size() > 1 && s.record().history().stream().findFirst()
+                .filter(d -> d.action() == Decision.Action.Failover
+                        && s.state().now().isBefore(d.time().plus(NEXT_POD_EXPECTED)))
+                .isPresent()
+                && Lists.any(s.declared().workloads(), r -> s.record().unsettled(r.name()).isEmpty());
     }
 
     private void in(Duration time) {
