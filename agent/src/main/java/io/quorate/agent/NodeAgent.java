@@ -4,6 +4,7 @@ import io.quorate.agent.csi.CsiNodeServer;
 import io.quorate.agent.csi.Kubelet;
 import io.quorate.agent.freeze.PermitStore;
 import io.quorate.agent.host.BootClock;
+import io.quorate.agent.host.DiskHealth;
 import io.quorate.agent.host.Host;
 import io.quorate.agent.pods.PodSupervisor;
 import io.quorate.agent.pods.ReleasedPodStore;
@@ -40,6 +41,9 @@ final class NodeAgent implements AutoCloseable {
     /** One thread per periodic task, so that a task that waits for the disk does not delay the others. */
     private final ScheduledExecutorService scheduler = Executors.newScheduledThreadPool(3,
             Thread.ofPlatform().daemon().name("scheduler-", 0).factory());
+    /** Separate, because a shutdown waits for the other tasks before it freezes the pods. */
+    private final ScheduledExecutorService diskChecks = Executors
+            .newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("disk-check").factory());
 
     /**
      * Starts the agent. Blocks until the previous agent process on this node has released the state directory.
@@ -62,6 +66,8 @@ final class NodeAgent implements AutoCloseable {
                 TimeUnit.SECONDS);
         var _ = scheduler.scheduleWithFixedDelay(pods::reconcile, 0, PERMIT_RENEWAL_INTERVAL.toMillis(),
                 TimeUnit.MILLISECONDS);
+        var _ = diskChecks.scheduleWithFixedDelay(loggingFailures("check the disk", voting::checkDisk), 0,
+                DiskHealth.CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         csiServer = new CsiNodeServer(settings.node(), settings.kubeletDirectory(), host.bootId(), pods);
         kubelet = new Kubelet(settings.kubeletDirectory());
         operator = Optional.of(settings.operator()).filter(urls -> !urls.isEmpty())
@@ -79,7 +85,7 @@ final class NodeAgent implements AutoCloseable {
                 task.run();
             } catch (RuntimeException | OutOfMemoryError e) {
                 // The JVM also throws OutOfMemoryError when the node cannot create another thread.
-                LOG.error("Cannot {}; retrying in 1s: {}", action, e.toString());
+                LOG.error("Cannot {}; retrying: {}", action, e.toString());
             }
         };
     }
@@ -171,6 +177,7 @@ final class NodeAgent implements AutoCloseable {
     public void close() throws IOException {
         operator.ifPresent(OperatorClient::close);
         scheduler.shutdownNow();
+        diskChecks.shutdownNow();
         csiServer.close();
         voting.close();
     }

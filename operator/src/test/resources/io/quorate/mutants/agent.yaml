@@ -21,8 +21,8 @@
 - {rule: "agent: a pod with a revoked permit is killed", file: agent/freeze/PodFreezer.java, find: "cgroup.kill();", replace: ""}
 - {rule: "agent: a pod whose permit has only expired is not killed", file: agent/freeze/PodFreezer.java, find: "revoked && cgroup.isFrozen()", replace: "cgroup.isFrozen()"}
 - {rule: "agent: a file is replaced by a rename", file: agent/host/AtomicFile.java, find: "file.resolveSibling(file.getFileName() + TEMPORARY_SUFFIX)", replace: "file"}
-- {rule: "agent: a leftover temporary file is truncated", file: agent/host/AtomicFile.java, find: "StandardOpenOption.TRUNCATE_EXISTING,", replace: ""}
-- {rule: "agent: a file is fsynced before it is renamed", file: agent/host/AtomicFile.java, find: "channel.force(true);", replace: ""}
+- {rule: "agent: a leftover temporary file is truncated", file: agent/host/AtomicFile.java, find: ".truncate(bytes.limit())", replace: ""}
+- {rule: "agent: a file is fsynced before it is renamed", file: agent/host/AtomicFile.java, find: "limit()).force(true);", replace: "limit());"}
 - {rule: "agent: the directory is fsynced after a rename or deletion", file: agent/host/AtomicFile.java, find: "entries.force(true);", replace: ""}
 - {rule: "agent: a pod is admitted only with a valid permit", file: agent/pods/PodSupervisor.java, find: ".filter(p -> p.isValid(bootId, uptime.get()))", replace: ""}
 - {rule: "agent: a pod is admitted only once its cgroup exists", file: agent/pods/PodSupervisor.java, find: "&& !Cgroup.find(cgroupRoot, Set.of(podUid)).isEmpty()", replace: ""}

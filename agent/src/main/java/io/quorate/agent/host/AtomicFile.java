@@ -20,20 +20,34 @@ public final class AtomicFile {
 
     private AtomicFile() {}
 
-    /** Writes a temporary file, fsyncs it, renames it to the target, and fsyncs the directory. The content is durable on return. */
+    /**
+     * Writes a temporary file, fsyncs it, renames it to the target, and fsyncs the directory. The content is durable on return. If the disk
+     * is full, the temporary file comes from the {@link DiskReserve}.
+     */
     public static void write(Path file, String text) throws IOException {
         var temporary = file.resolveSibling(file.getFileName() + TEMPORARY_SUFFIX);
-        try (var channel = FileChannel.open(temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.WRITE)) {
+        try {
+            overwrite(temporary, text);
+        } catch (IOException e) {
+            if (!DiskReserve.beside(file.getParent()).moveSpareTo(temporary)) {
+                throw e;
+            }
+            overwrite(temporary, text);
+        }
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        fsyncDirectory(file.getParent());
+    }
+
+    /** Truncates the file only after the write, so that it keeps its blocks. */
+    private static void overwrite(Path temporary, String text) throws IOException {
+        try (var channel = FileChannel.open(temporary, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             Files.setPosixFilePermissions(temporary, OWNER_ONLY);
             var bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
             }
-            channel.force(true);
+            channel.truncate(bytes.limit()).force(true);
         }
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        fsyncDirectory(file.getParent());
     }
 
     /** Deletes the file if it exists. The deletion is durable on return. */

@@ -1,7 +1,6 @@
 package io.quorate.agent.vote;
 
 import io.quorate.agent.host.AtomicFile;
-import io.quorate.agent.host.DiskSpace;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VoterState;
 import io.quorate.json.Json;
@@ -16,7 +15,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -38,6 +36,7 @@ import org.slf4j.LoggerFactory;
  * next-pair-keys    also locked by that process, unless it is an agent of 0.1.0
  * state/member      the node's name and random member number
  * state/GROUP_UID   one {@link VoterStateJson} per group
+ * reserve/          see {@link io.quorate.agent.host.DiskReserve}
  * broken-N/         an earlier state directory that was set aside
  * </pre>
  */
@@ -130,10 +129,7 @@ public final class VoterStateStore implements AutoCloseable {
         }
     }
 
-    /** Returns why no state can be persisted, or empty if it can. */
-    Optional<String> problem() {
-        return DiskSpace.problem(stateDirectory.getParent());
-    }
+    Path directory() { return stateDirectory; }
 
     private static void setAside(Path stateDirectory) throws IOException {
         var number = 1;

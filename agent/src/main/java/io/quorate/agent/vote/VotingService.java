@@ -1,5 +1,6 @@
 package io.quorate.agent.vote;
 
+import io.quorate.agent.host.DiskHealth;
 import io.quorate.core.voting.LeaseHolder;
 import io.quorate.core.voting.Member;
 import io.quorate.wire.Assignment;
@@ -52,6 +53,7 @@ public final class VotingService implements AutoCloseable {
     private static final int ROLLBACK_NOTICE_COPIES = 3;
 
     private final VoterStateStore store;
+ private final DiskHealth disk;
     private final Supplier<Duration> uptime;
     private final DatagramChannel channel;
     private final InetSocketAddress address;
@@ -86,6 +88,7 @@ public final class VotingService implements AutoCloseable {
     public VotingService(VoterStateStore store, Supplier<Duration> uptime, InetSocketAddress address)
             throws IOException {
         this.store = store;
+ disk = new DiskHealth(store.directory());
         this.uptime = uptime;
         keys = new VoteKeys(store.self(), this::assignment, uptime);
         codec = new VotePacketCodec(keys);
@@ -102,8 +105,11 @@ public final class VotingService implements AutoCloseable {
 
     /** Returns why votes cannot be persisted, or empty if they can. */
     public Optional<String> problem() {
-        return store.problem();
+        return disk.problem(uptime.get());
     }
+
+    /** See {@link DiskHealth#check}. */
+    public void checkDisk() { disk.check(assignments.size(), uptime.get()); }
 
     /** Returns whether another agent process is waiting to take over on this node. */
     public boolean hasSuccessor() throws IOException {

@@ -317,16 +317,15 @@ class AgentFaultsTest {
         story.hasGoneOn(before);
     }
 
-    /** The node's vote is already persisted, so the group needs no further write to that disk. */
+    /** Both standbys must persist the seal, and the next owner its new epoch. */
     @Test
-    void a_group_keeps_running_and_can_fail_over_when_its_agents_disk_is_full() {
-        story.node(1).separateAgentsDisk();
+    void a_group_fails_over_when_the_disks_of_all_agents_are_full() {
+        var nodes = List.of(story.node(1), story.node(2), story.node(3));
+        nodes.forEach(RealNode::separateAgentsDisk);
         var before = story.begins();
         story.awaitVotes();
 
-        story.node(1).fillAgentsDisk();
-        story.until("the status reports the full disk", () -> story.kubectl("get", "resourcegroup", "db", "-o", OWNERS)
-                .contains("cannot accept assignments (/var/lib/quorate is full"));
+        nodes.forEach(RealNode::fillAgentsDisk);
         story.hasGoneOn(before);
         story.node(1).linkDown();
 
