@@ -276,13 +276,18 @@ final class Conditions {
     private Condition unready(Shown resource, String node) {
         var started = s.record().instance(resource.podUid()).flatMap(Instance::readyAt).isPresent();
         var why = Sentences.detail(resource.message()) + ".";
+        var awaitsScheduler = s.record().instance(resource.podUid()).filter(i -> Waiting.awaitsScheduler(s, i))
+                .isPresent();
         var unmoved = ClaimReview.unmoved(s).map(r -> "The group is not moved. " + r.message()).orElse("");
         return started
                 ? Active.no(Reason.InstanceNotReady,
                         Sentences.join(resource.pod() + " on " + node + " is not ready" + why,
                                 unmoved, stays(resource, node), unreadyNode(node)))
                 : Active.no(Reason.Starting,
-                        Sentences.join(FailoverProgress.origin(s), resource.pod() + " is starting on " + node + why,
+                        Sentences.join(FailoverProgress.origin(s), awaitsScheduler
+                                ? resource.pod() + " is waiting for the scheduler to bind it to " + node
+                                        + ". If this lasts, check that its scheduler is running and has a leader."
+                                : resource.pod() + " is starting on " + node + why,
                                 unmoved, unreadyNode(node)));
     }
 

@@ -1,0 +1,18 @@
+steps: []
+verdict: YES — The group has 3 of 3 owners online and needs 2.
+active: "n1, epoch 1"
+resources:
+  - "main: db-0 Starting"
+conditions:
+  Ready: "FALSE Starting — db-0 is waiting for the scheduler to bind it to n1. If this lasts, check that its scheduler is running and has a leader."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE Starting — db-0 is waiting for the scheduler to bind it to n1. If this lasts, check that its scheduler is running and has a leader."
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
+  Suspended: FALSE Quorate
+  Stalled: FALSE NoPersonNeeded
+  ReadyToFailOver: "FALSE NoFencing — If n1 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node."
+votes:
+  n1: "counted, ACTIVE Claimed"
+  n2: "counted, READY Eligible"
+  n3: "counted, READY Eligible"
+look again: 15s
