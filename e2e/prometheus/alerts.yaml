@@ -220,6 +220,15 @@ tests:
   - {expr: *firing, eval_time: 14m}
   - {expr: *firing, eval_time: 15m, exp_samples: [{labels: '{alertname="QuoratePodHeld"}', value: 1}]}
 
+- name: the active node keeps losing packets
+  interval: 1m
+  input_series:
+  - *leads
+  - {series: 'quorate_group_packet_loss{namespace="shop",group="db",node="w1",peer="w2"}', values: 1x10}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 1m}
+  - {expr: *firing, eval_time: 2m, exp_samples: [{labels: '{alertname="QuorateGroupLosesPackets"}', value: 1}]}
+
 - name: a group finds no new owner
   interval: 1m
   input_series:

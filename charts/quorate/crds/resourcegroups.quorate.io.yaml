@@ -426,8 +426,8 @@ spec:
                 properties:
                   recovery:
                     description: 'The target duration of a failover, from the node''s
-                      last heartbeat until the group is ready on another node: 1s
-                      to 24h. status.recovery counts how often the target was met.'
+                      last vote or heartbeat until the group is ready on another node:
+                      1s to 24h. status.recovery counts how often the target was met.'
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:
@@ -939,8 +939,8 @@ spec:
                       description: How long each phase took, as far as it is known.
                       properties:
                         detect:
-                          description: The time from the last heartbeat of the previous
-                            node to the decision to leave it.
+                          description: The time from the last vote or heartbeat of
+                            the previous node to the decision to leave it.
                           type: string
                         fence:
                           description: The time from the fence request to the new

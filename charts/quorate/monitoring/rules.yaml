@@ -53,6 +53,18 @@ groups:
         kubectl describe rg -n {{ $labels.namespace }} {{ $labels.group }}
       runbook_url: docs/runbook.md#a-pod-stays-at-the-scheduling-gate
 
+  - alert: QuorateGroupLosesPackets
+    expr: max by (namespace, group, node) (quorate_group_packet_loss)
+    for: 2m
+    keep_firing_for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: Node {{ $labels.node }} keeps losing packets to other owners of group {{ $labels.namespace }}/{{ $labels.group }}
+      description: >-
+        Clients may be affected although the group is ready. Its event PacketLoss names the nodes:
+        kubectl describe rg -n {{ $labels.namespace }} {{ $labels.group }}
+      runbook_url: docs/runbook.md#packet-loss
+
   - alert: QuorateGroupFailedOver
     expr: >-
       sum by (namespace, group) (increase(quorate_group_failovers_total[12h])) > 0

@@ -2,6 +2,8 @@ package io.quorate;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
@@ -17,6 +19,9 @@ final class MetricsPage {
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final StatusGauges statuses = new StatusGauges(registry);
+    private final MultiGauge packetLoss = MultiGauge.builder("quorate.group.packet.loss")
+            .description("The value is 1 for each owner to which the active node of the group keeps losing packets.")
+            .register(registry);
     private final LeadershipLoop operators;
 
     MetricsPage(LeadershipLoop operators) {
@@ -38,6 +43,13 @@ final class MetricsPage {
         statuses.update(operator.map(QuorateOperator::groups).orElse(List.of()),
                 operator.map(QuorateOperator::fencingMethods).orElse(List.of()));
         statuses.updateFailing(operator.map(QuorateOperator::failingGroups).orElse(List.of()));
+        packetLoss
+                .register(operator.flatMap(QuorateOperator::agents).stream()
+                        .flatMap(leader -> leader.registry().lossyGroups().stream()).<MultiGauge.Row<?>>flatMap(
+                                lossy -> lossy.peers().stream()
+                                        .map(peer -> MultiGauge.Row.of(Tags.of("namespace", lossy.group().namespace(),
+                                                "group", lossy.group().name(), "node", lossy.node(), "peer", peer), 1)))
+                        .toList(), true);
         return registry.scrape();
     }
 }

@@ -240,6 +240,7 @@ public final class QuorateOperator implements AutoCloseable {
             throw e;
         }
         eventSources.start();
+        agents.ifPresent(AgentCoordinator::start);
         started = true;
     }
 

@@ -47,7 +47,8 @@ final class CompletedMoves {
         var route = move.from().equals(move.to())
                 ? "Restarted on " + move.to()
                 : verb + " from " + move.from() + " to " + move.to();
-        return route + " in " + move.recovery().orElseThrow().toSeconds() + "s" + ClaimMessages.cause(move) + ". "
+        return route + (move.missedBeginning() ? " in at least " : " in ") + move.recovery().orElseThrow().toSeconds()
+                + "s" + ClaimMessages.cause(move) + ". "
                 + proof(move)
                 + "The epoch is now " + move.epoch() + ".";
     }

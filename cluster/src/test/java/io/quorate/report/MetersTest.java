@@ -129,6 +129,16 @@ class MetersTest {
     }
 
     @Test
+    void a_failover_whose_beginning_is_unknown_gives_a_lower_bound() {
+        var times = new Decision.Times(Optional.empty(), Optional.of(Instant.EPOCH), Optional.empty(),
+                Optional.of(Instant.ofEpochSecond(6)));
+
+        assertThat(CompletedMoves
+                .summary(new Decision(2, Instant.EPOCH, Decision.Action.Failover, "w1", "w2", "NodeSilent", "", times)))
+                .startsWith("Failed over from w1 to w2 in at least 6s");
+    }
+
+    @Test
     void a_completed_failover_is_summarized_in_one_message() {
         assertThat(CompletedMoves.since(groupWithHistory(""), report(List.of(failover(2, true))))).singleElement()
                 .returns("FailedOver", CompletedMoves::reason)

@@ -5,6 +5,7 @@ import io.quorate.core.agents.AgentReport;
 import io.quorate.core.agents.GroupReports;
 import io.quorate.core.agents.GroupVotes;
 import io.quorate.core.agents.LatestReports;
+import io.quorate.core.agents.VoteHealth;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.VotingRecord;
 import io.quorate.core.state.AgentObservations;
@@ -26,7 +27,7 @@ import java.util.Set;
 public final class GivenReports {
 
     private static final Set<String> KEYS = Set.of("ago", "from", "operator", "lease", "reaches", "vote", "sealed",
-            "epoch", "newDisk", "oldAgent");
+            "epoch", "newDisk", "oldAgent", "error", "permanent", "granted", "seals");
 
     private final GroupState state;
     private final GroupRecord record;
@@ -84,8 +85,14 @@ public final class GivenReports {
                 entry.path("vote").asText(node).replace("free", ""), entry.path("sealed").asLong(), 0,
                 new AgentObservations.Pods(guarded, Set.of(), Set.of(), Set.of(), Set.of()));
         return new AgentReport(entry.path("newDisk").asBoolean() ? new Member(node, 0) : GivenVotes.member(node),
-                InetSocketAddress.createUnresolved(node, 7412), now, "",
+                InetSocketAddress.createUnresolved(node, 7412), now, entry.path("error").asText(),
                 entry.path("oldAgent").asBoolean() ? Optional.empty() : Optional.of(Set.of()),
-                Map.of(state.declared().uid(), group));
+                Map.of(state.declared().uid(), group), health(entry, state.declared().uid()));
+    }
+
+    private static VoteHealth health(JsonNode entry, String uid) {
+        return new VoteHealth(entry.path("permanent").asBoolean() ? Set.of(uid) : Set.of(), Set.of(),
+                entry.has("granted") ? Map.of(uid, Given.span(entry.get("granted").asText()).toMillis()) : Map.of(),
+                entry.path("seals").asBoolean());
     }
 }

@@ -67,7 +67,7 @@ final class GivenVotes {
                         argument(facts, "epoch ").map(Long::parseLong).orElse(0L)),
                 config.map(recorded -> lease(facts, recorded, owners)).orElseGet(QuorumLease.Unknown::new),
                 new AgentObservations.Seal(facts.contains("asked"), facts.contains("revocable"),
-                        facts.contains("connecting")));
+                        facts.contains("connecting"), Map.of(), Optional.empty()));
     }
 
     private static QuorumLease lease(List<String> facts, VotingConfig config, List<String> owners) {

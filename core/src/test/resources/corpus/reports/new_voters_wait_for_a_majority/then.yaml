@@ -10,7 +10,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — If n1 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node. Or repair the agent on n2, n3. To find its pod, run `kubectl get pods -A -o wide -l app.kubernetes.io/name=quorate,app.kubernetes.io/component=agent`."
+  ReadyToFailOver: "FALSE NoFencing — If n1 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node. Or repair the agent on n2, n3. To find its pod, run `kubectl get pods -A -o wide -l app.kubernetes.io/name=quorate,app.kubernetes.io/component=agent`. The agent on n2 cannot seal the epoch: it is not connected to the operator. The agent on n3 cannot seal the epoch: it is not connected to the operator."
 votes:
   n1: "counted, ACTIVE Claimed"
   n2: "counted, READY Eligible"

@@ -10,7 +10,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "TRUE SuccessorReady — If n1 fails, the group starts on n2 once n1 has lost its votes. If the node only loses its connection to the API server, the group fails over once an administrator has powered it off."
+  ReadyToFailOver: "FALSE NoFencing — If n1 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node. Or repair the agent on n1. To find its pod, run `kubectl get pods -A -o wide -l app.kubernetes.io/name=quorate,app.kubernetes.io/component=agent`. The agent on n3 cannot seal the epoch: it has lost its stored votes."
 votes:
   n1: "counted, ACTIVE Claimed"
   n2: "counted, READY Eligible"

@@ -20,10 +20,12 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -49,6 +51,8 @@ public final class AgentRegistry implements Agents {
     private final Map<String, Planned> planned = new HashMap<>();
     /** The UIDs of the groups that each node owns, claims or votes in. */
     private final Map<String, Set<String>> groupsByNode = new HashMap<>();
+    /** The nodes whose agents have not timed out, in the order of their latest syncs. */
+    private final SequencedSet<String> connected = new LinkedHashSet<>();
     private Optional<Duration> leadingSince = Optional.empty();
     private volatile Consumer<Declaration> outdatedPlans = _ -> {};
 
@@ -162,6 +166,7 @@ public final class AgentRegistry implements Agents {
         var latest = latest();
         var report = request.toReport(node, latest.now());
         var previous = Optional.ofNullable(reportsByNode.put(node, report));
+        connected.addLast(node);
         if (previous.filter(before -> AssignmentDelivery.yieldSameAssignments(before, report)).isEmpty()) {
             groupsByNode.getOrDefault(node, Set.of()).forEach(this::publish);
         }
@@ -177,7 +182,38 @@ public final class AgentRegistry implements Agents {
             }
             votesByGroup.compute(uid, (_, _) -> next.equals(GroupVotes.NONE) ? null : next);
         }
+        return outdated(uids);
+    }
+
+    /** Returns the groups that are affected because an agent has timed out since the last call. No event announces that. */
+    public synchronized List<Declaration> pollTimeouts() {
+        var uids = new HashSet<String>();
+        while (!connected.isEmpty() && !latest().isRecent(reportsByNode.get(connected.getFirst()))) {
+            uids.addAll(groupsOf(connected.removeFirst()));
+        }
+        return outdated(uids);
+    }
+
+    private List<Declaration> outdated(Set<String> uids) {
         return uids.stream().map(planned::get).filter(p -> p != null && isOutdated(p)).map(Planned::declared).toList();
+    }
+
+    /** Returns the groups that the node runs although it loses packets to some of their other owners. */
+    synchronized List<LossyGroup> lossyGroups(String node) {
+        var peers = Optional.ofNullable(reportsByNode.get(node)).map(report -> report.health().lossyPeers())
+                .orElse(Set.of());
+        return peers.isEmpty()
+                ? List.of()
+                : groupsOf(node).stream().map(planned::get)
+                        .filter(p -> p != null
+                                && p.record().held().filter(claim -> claim.node().equals(node)).isPresent())
+                        .map(p -> new LossyGroup(p.declared(), node,
+                                Lists.filter(p.record().owners(), peers::contains)))
+                        .filter(group -> !group.peers().isEmpty()).toList();
+    }
+
+    public synchronized List<LossyGroup> lossyGroups() {
+        return connected.stream().flatMap(node -> lossyGroups(node).stream()).toList();
     }
 
     /** Ends every waiting long poll. A replica that loses its leadership would otherwise keep the agents from the next leader. */

@@ -57,6 +57,9 @@ public final class AgentSyncHandler implements HttpHandler {
 
         /** Reports that the group's pods were frozen on the node, and have resumed there. */
         void onFreeze(Declaration group, String node);
+
+        /** Reports that packet loss has begun, or now concerns other owners. */
+        default void onPacketLoss(LossyGroup lossy) {}
     }
 
     private final Supplier<Optional<Leader>> leader;
@@ -138,9 +141,12 @@ public final class AgentSyncHandler implements HttpHandler {
         var rejection = duplicate.filter(c -> !c.preferred()).map(DuplicateNodeDetector.Duplicate::message);
         if (rejection.isEmpty()) {
             var before = leader.registry().presence(node);
+            var lossyBefore = leader.registry().lossyGroups(node);
             leader.registry().thawedGroups(node, request).forEach(group -> leader.onFreeze(group, node));
             leader.registry().recordSync(node, duplicate.map(c -> request.withError(c.message())).orElse(request))
                     .forEach(leader::enqueue);
+            leader.registry().lossyGroups(node).stream().filter(lossy -> !lossyBefore.contains(lossy))
+                    .forEach(leader::onPacketLoss);
             leader.onAgentSync(request.knownVersion().isEmpty());
             if (before != Agents.Presence.CONNECTED && leader.registry().presence(node) == Agents.Presence.CONNECTED) {
                 leader.onAgentAvailable(node);

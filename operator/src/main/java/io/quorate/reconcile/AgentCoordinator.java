@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Metrics;
 import io.quorate.agents.AgentRegistry;
 import io.quorate.agents.AgentSyncHandler;
+import io.quorate.agents.LossyGroup;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.core.spec.Declaration;
 import io.quorate.port.ApiException;
@@ -91,6 +92,17 @@ public final class AgentCoordinator implements AgentSyncHandler.Leader {
 
     @Override
     public void onAgentAvailable(String node) { eventSources.onCandidate(node); }
+
+    /** Starts to check for agents that have stopped syncing. */
+    public void start() {
+        eventSources.repeat(() -> registry.pollTimeouts().forEach(this::enqueue), Duration.ofSeconds(1));
+    }
+
+    @Override
+    public void onPacketLoss(LossyGroup lossy) {
+        eventSources.cache().group(lossy.group().namespace(), lossy.group().name())
+                .ifPresent(object -> events.tell(object, true, "PacketLoss", lossy.message()));
+    }
 
     @Override
     public void onFreeze(Declaration group, String node) {

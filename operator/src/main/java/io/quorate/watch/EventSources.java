@@ -190,21 +190,20 @@ public final class EventSources implements AutoCloseable {
         plainInformers.add(PlainInformers.start(client.leases().inNamespace(NodeLeaseWatcher.NAMESPACE),
                 leases::onLease));
         repeat(leases::checkForMissedHeartbeats, NodeLeaseWatcher.CHECK_INTERVAL);
-        repeat(this::flushDeferred, Triggers.FLUSH_INTERVAL);
+        repeat(() -> triggers.get().flushDeferred(), Triggers.FLUSH_INTERVAL);
         probe.start();
         remediations.start();
     }
 
-    private void repeat(Runnable task, Duration interval) {
-        var _ = scheduler.scheduleWithFixedDelay(task, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    private void flushDeferred() {
-        try {
-            triggers.get().flushDeferred();
-        } catch (RuntimeException e) { // A scheduled task that throws is never run again.
-            LOG.error("Cannot enqueue the groups of a changed node because of a bug in Quorate; continuing", e);
-        }
+    /** Runs a task that enqueues groups, until these event sources are closed. */
+    public void repeat(Runnable task, Duration interval) {
+        var _ = scheduler.scheduleWithFixedDelay(() -> {
+            try {
+                task.run();
+            } catch (RuntimeException e) { // A scheduled task that throws is never run again.
+                LOG.error("Cannot enqueue the groups of a changed node because of a bug in Quorate; continuing", e);
+            }
+        }, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** The informer caches. They exist once the group controller is registered. */

@@ -1,6 +1,7 @@
 package io.quorate.simulation;
 
 import io.quorate.agents.AgentSyncHandler;
+import io.quorate.core.agents.VoteHealth;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VoteRequest;
 import io.quorate.core.voting.VoterState;
@@ -257,7 +258,12 @@ final class SimulatedAgent {
     private SyncRequest report() {
         return new SyncRequest(disk.member.number(), machine.address.getAddress().getHostAddress(),
                 machine.address.getPort(), knownVersion, assignments.values().stream().map(this::report).toList(),
-                null, isOldVersion() ? null : Set.of());
+                null, isOldVersion() ? null : Set.of(),
+                isOldVersion()
+                        ? null
+                        : new VoteHealth(assignments.keySet().stream()
+                                .filter(group -> participant(group).hasPermanentGrant(now()))
+                                .collect(Collectors.toSet()), Set.of(), Map.of(), false));
     }
 
     private SyncRequest.GroupState report(Assignment assignment) {

@@ -26,3 +26,4 @@
 - {rule: a group that may run without quorum has no votes, file: core/agents/VoterSelection.java, find: "&& quorum.onLoss() == QuorumPolicy.OnLoss.SUSPEND", replace: ""}
 - {rule: a group that may run with half of its nodes has no votes, file: core/agents/VoterSelection.java, find: "&& !halfSuffices &&", replace: "&&"}
 - {rule: an owner that has not synced keeps its identity from the previous config, file: core/agents/VoterSelection.java, find: "record.mandate().flatMap(VotingRecord::config).stream(), previous.stream()", replace: "record.mandate().flatMap(VotingRecord::config).stream(), Stream.<VotingConfig>empty()"}
+- {rule: a permanent vote cannot be revoked, file: core/agents/GroupReports.java, find: "canRevokeVotes()) && obstacle(v).isEmpty()", replace: "canRevokeVotes())"}

@@ -165,3 +165,5 @@
 - {rule: a scheduler that has just started is not believed at once, file: core/rules/WorkloadFailure.java, find: "refused(s, i).filter(t -> !t.isAfter(s.state().now())).isPresent())", replace: "refused(s, i).isPresent())"}
 - {rule: the write of a start records only readiness, file: core/rules/RecordUpdate.java, find: "write(known, Change.Started", replace: "write(next, Change.Started"}
 - {rule: a record always lists an owner, file: core/rules/Rebuild.java, find: "s.list().isEmpty()", replace: "false"}
+- {rule: no failover is promised without voters that can seal, file: core/rules/ProofRoute.java, find: "&& !s.state().agents().seal().isObstructed()", replace: ""}
+- {rule: a seal that cannot complete needs a person, file: core/rules/ProofRoute.java, find: "&& !OBSTRUCTED_SEAL.isOpen(s, instance, node)", replace: ""}

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quorate.core.agents.AgentReport;
+import io.quorate.core.agents.VoteHealth;
 import io.quorate.core.record.VotingRecord;
 import io.quorate.core.state.AgentObservations;
 import io.quorate.core.voting.Member;
@@ -31,11 +32,19 @@ import java.util.stream.Collectors;
  *     report errors
  * @param withoutPairKeys the UIDs of the groups whose stored assignment has no pair keys; null if the agent's version does not
  *     support pair keys
+ * @param health null for an agent of 0.2.0 or earlier
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record SyncRequest(long number, String address, int port, @JsonProperty("known") String knownVersion,
         List<GroupState> groups,
-        @JsonProperty("trouble") String error, @JsonInclude(JsonInclude.Include.NON_NULL) Set<String> withoutPairKeys) {
+        @JsonProperty("trouble") String error, @JsonInclude(JsonInclude.Include.NON_NULL) Set<String> withoutPairKeys,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @JsonIgnoreProperties(ignoreUnknown = true) VoteHealth health) {
+
+    /** Creates a request that says nothing about the health of the votes. */
+    public SyncRequest(long number, String address, int port, String knownVersion, List<GroupState> groups,
+            String error, Set<String> withoutPairKeys) {
+        this(number, address, port, knownVersion, groups, error, withoutPairKeys, null);
+    }
 
     /** Creates the request of an agent that does not support pair keys. */
     public SyncRequest(long number, String address, int port, String knownVersion, List<GroupState> groups,
@@ -118,13 +127,14 @@ public record SyncRequest(long number, String address, int port, @JsonProperty("
     }
 
     public SyncRequest withError(String newError) {
-        return new SyncRequest(number, address, port, knownVersion, groups, newError, withoutPairKeys);
+        return new SyncRequest(number, address, port, knownVersion, groups, newError, withoutPairKeys, health);
     }
 
     /** @throws IllegalArgumentException if the address or port is invalid */
     public AgentReport toReport(String node, Duration receivedAt) {
         return new AgentReport(new Member(node, number), new InetSocketAddress(InetAddress.ofLiteral(address), port),
                 receivedAt, Objects.requireNonNullElse(error, ""), Optional.ofNullable(withoutPairKeys),
-                groups.stream().collect(Collectors.toMap(GroupState::uid, GroupState::toReport, (_, last) -> last)));
+                groups.stream().collect(Collectors.toMap(GroupState::uid, GroupState::toReport, (_, last) -> last)),
+                Objects.requireNonNullElse(health, VoteHealth.NONE));
     }
 }

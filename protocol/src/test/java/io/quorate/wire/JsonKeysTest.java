@@ -2,6 +2,7 @@ package io.quorate.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.agents.VoteHealth;
 import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
@@ -40,6 +41,18 @@ class JsonKeysTest {
 
         assertThat(Json.write(request)).isEqualTo(json);
         assertThat(SyncRequest.read(json)).isEqualTo(request);
+    }
+
+    @Test
+    void vote_health_keeps_its_keys_and_may_gain_others() {
+        var json = """
+                {"number":11,"address":"10.0.0.1","port":7946,"known":"v1","groups":[],\
+                "health":{"permanent":["a"],"lossyPeers":["n2"],"lastGrantAgeMillis":{"b":8000},"sealsDespiteError":true}}""";
+        var request = new SyncRequest(11, "10.0.0.1", 7946, "v1", List.of(), null, null,
+                new VoteHealth(Set.of("a"), Set.of("n2"), Map.of("b", 8000L), true));
+
+        assertThat(Json.write(request)).isEqualTo(json);
+        assertThat(SyncRequest.read(json.replace("8000}", "8000},\"later\":1"))).isEqualTo(request);
     }
 
     @Test

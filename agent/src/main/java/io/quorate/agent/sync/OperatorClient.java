@@ -122,7 +122,8 @@ public final class OperatorClient implements AutoCloseable {
     }
 
     private void longPoll(OperatorConnection client) throws IOException, InterruptedException {
-        var reported = currentState();
+        var sentAt = BootClock.uptime();
+ var reported = currentState(sentAt);
         var overdue = voting.groupsWithOverdueHolder();
         var response = client.post(endpoints.next(), AtomicFile.read(tokenFile).strip(), Json.write(reported));
         // The minimum keeps a series of immediate responses from using a whole CPU.
@@ -130,7 +131,7 @@ public final class OperatorClient implements AutoCloseable {
         while (!completesWithin(response, pace.stateCheckInterval())) {
             // Restart the poll to report a change at once. Also restart it when a peer stops renewing its lease: the operator may have
             // been running on that peer's node, and then no response will come.
-            if (!currentState().equals(reported) || !overdue.containsAll(voting.groupsWithOverdueHolder())) {
+            if (!currentState(sentAt).equals(reported) || !overdue.containsAll(voting.groupsWithOverdueHolder())) {
                 client.abort();
                 endpoints.onConnectionClosed();
                 return;
@@ -189,7 +190,8 @@ public final class OperatorClient implements AutoCloseable {
         }
     }
 
-    private SyncRequest currentState() {
+    /** @param sentAt ages are reported as of this time, so that they do not count as a change during a poll */
+ private SyncRequest currentState(Duration sentAt) {
         var started = pods.startedPods();
         var now = BootClock.uptime();
         var groups = voting.assignments().stream()
@@ -200,7 +202,7 @@ public final class OperatorClient implements AutoCloseable {
                 Optional.of(responseError).filter(e -> !e.isEmpty()).or(voting::problem).or(pods::problem)
                         .orElse(null),
                 voting.assignments().stream().filter(a -> a.pairKeys().size() < a.peers().size() - 1)
-                        .map(Assignment::groupUid).collect(Collectors.toSet()));
+                        .map(Assignment::groupUid).collect(Collectors.toSet()), voting.health(sentAt));
     }
 
     private void trackActivity(Set<SyncRequest.GroupState> groups) {

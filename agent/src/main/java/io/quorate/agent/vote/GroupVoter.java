@@ -27,6 +27,7 @@ final class GroupVoter {
     private final AtomicReference<VotingParticipant> participant;
     /** Serialises writes. Messages and seals do not wait for this lock: they are dropped, and the next round repeats them. */
     private final ReentrantLock writeLock = new ReentrantLock();
+    private volatile Optional<Duration> lastGrant = Optional.empty();
 
     GroupVoter(String groupUid, VoterStateStore store, Supplier<Duration> uptime) {
         this.groupUid = groupUid;
@@ -43,6 +44,11 @@ final class GroupVoter {
     /** Returns this node's quorum lease, or empty if the node was never assigned to run the group. */
     Optional<LeaseHolder> leaseHolder() {
         return participant().holder();
+    }
+
+    /** Returns when this process last granted its vote, if that vote is free now. */
+    Optional<Duration> lastExpiredGrant() {
+        return lastGrant.filter(_ -> participant().voter().isFree(uptime.get()));
     }
 
     /** Handles the group's first assignment. A node without persisted state seals all earlier epochs. */
@@ -129,6 +135,9 @@ final class GroupVoter {
                     uptime.get(),
                     assignment.settledEpochs());
             persistAndApply(p -> p.withVoter(decision.next()));
+            if (decision.granted()) {
+                lastGrant = Optional.of(uptime.get());
+            }
             return Optional.of(new VoteMessage.Response(groupUid, request.requestId(), decision.next().highestEpoch(),
                     decision.granted()));
         } finally {

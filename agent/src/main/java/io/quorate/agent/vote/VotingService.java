@@ -1,6 +1,7 @@
 package io.quorate.agent.vote;
 
 import io.quorate.agent.host.DiskHealth;
+import io.quorate.core.agents.VoteHealth;
 import io.quorate.core.voting.LeaseHolder;
 import io.quorate.core.voting.Member;
 import io.quorate.wire.Assignment;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,7 @@ public final class VotingService implements AutoCloseable {
 
     private final VoterStateStore store;
  private final DiskHealth disk;
+ private final PacketLoss packetLoss = new PacketLoss();
     private final Supplier<Duration> uptime;
     private final DatagramChannel channel;
     private final InetSocketAddress address;
@@ -110,6 +113,19 @@ public final class VotingService implements AutoCloseable {
 
     /** See {@link DiskHealth#check}. */
     public void checkDisk() { disk.check(assignments.size(), uptime.get()); }
+
+    /** @param asOf the time at which the ages end */
+    public VoteHealth health(Duration asOf) {
+        var permanent = new HashSet<String>();
+        var ages = new HashMap<String, Long>();
+        voters.forEach((groupUid, voter) -> {
+            if (voter.participant().hasPermanentGrant(asOf)) {
+                permanent.add(groupUid);
+            }
+            voter.lastExpiredGrant().ifPresent(time -> ages.put(groupUid, asOf.minus(time).toMillis()));
+        });
+        return new VoteHealth(permanent, packetLoss.lossyPeers(uptime.get()), ages);
+    }
 
     /** Returns whether another agent process is waiting to take over on this node. */
     public boolean hasSuccessor() throws IOException {
@@ -293,7 +309,10 @@ public final class VotingService implements AutoCloseable {
                 voteWriters.execute(() -> messages
                         .forEach(m -> respond(self(), m).ifPresent(response -> onResponse(self(), response, false))));
             } else {
-                send(peer.getKey(), peer.getValue(), messages, peerNonces.getOrDefault(peer.getKey(), 0L));
+                if (messages.stream().anyMatch(VoteMessage.Request.class::isInstance)) {
+ packetLoss.onRequest(peer.getKey().node(), uptime.get());
+ }
+ send(peer.getKey(), peer.getValue(), messages, peerNonces.getOrDefault(peer.getKey(), 0L));
             }
         });
     }
@@ -376,7 +395,8 @@ public final class VotingService implements AutoCloseable {
      * @param learnedNonce whether the voter's nonce was unknown until now, so that it treated the request as a pre-vote
      */
     private void onResponse(Member voter, VoteMessage.Response response, boolean learnedNonce) {
-        var preVoteSucceeded = voter(response.groupUid()).recordResponse(voter, response);
+        packetLoss.onResponse(voter.node(), uptime.get());
+ var preVoteSucceeded = voter(response.groupUid()).recordResponse(voter, response);
         if (preVoteSucceeded || learnedNonce) {
             sendToPeers(assignment(response.groupUid()).stream().toList(), this::nextMessage,
                     peer -> preVoteSucceeded || peer.equals(voter));

@@ -18,7 +18,7 @@ import java.util.Set;
  * @param groups by UID
  */
 public record AgentReport(Member member, InetSocketAddress address, Duration receivedAt, String error,
-        Optional<Set<String>> withoutPairKeys, Map<String, Group> groups) {
+        Optional<Set<String>> withoutPairKeys, Map<String, Group> groups, VoteHealth health) {
 
     public record Group(long epoch, boolean leaseHeld, Optional<Boolean> reachesMajority, String votedFor,
             long sealedEpoch, int thaws, AgentObservations.Pods pods) {

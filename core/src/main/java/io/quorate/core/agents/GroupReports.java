@@ -13,8 +13,10 @@ import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -113,11 +115,50 @@ public record GroupReports(String uid, GroupRecord record, LatestReports latest)
         return Lists.filter(voters.orElse(List.of()), v -> reports(v, Group::hasFreeVote) && !syncedAfterActiveNode(v));
     }
 
-    Seal seal(Optional<VotingConfig> requested) {
+    Seal seal(Optional<VotingConfig> requested, Optional<Duration> lastVoteAt) {
         return new Seal(requested.isPresent() && requested.equals(record.mandate().flatMap(VotingRecord::config)),
                 currentVoting().isPresent() && isSealQuorum(v -> !isActive(v.node())
-                        && recentlyReports(v, _ -> latest.of(v).orElseThrow().canRevokeVotes())),
-                latest.isNewLeader() && anyVoter(v -> !isActive(v.node()) && latest.of(v.node()).isEmpty()));
+                        && recentlyReports(v, _ -> latest.of(v).orElseThrow().canRevokeVotes())
+                        && obstacle(v).isEmpty()),
+                latest.isNewLeader() && anyVoter(v -> !isActive(v.node()) && latest.of(v.node()).isEmpty()),
+                obstacles(), lastVoteAt);
+    }
+
+    /** The active node helps with a seal only once it has lost its lease. */
+    private Map<String, String> obstacles() {
+        var obstacles = new TreeMap<String, String>();
+        if (!isSealQuorum(
+                v -> obstacle(v).isEmpty() && (!isActive(v.node()) || recentlyReports(v, Group::hasFreeVote)))) {
+            otherVoters().forEach(v -> obstacle(v).ifPresent(why -> obstacles.put(v.node(), why)));
+        }
+        return obstacles;
+    }
+
+    private Stream<Member> otherVoters() {
+        return record.mandate().stream().flatMap(voting -> voting.voters().stream()).filter(v -> !isActive(v.node()));
+    }
+
+    /** Returns why the voter cannot seal the recorded epoch, as far as that is known. */
+    private Optional<String> obstacle(Member voter) {
+        var epoch = record.mandate().orElseThrow().epoch();
+        if (reports(voter, report -> report.sealedEpoch() >= epoch)
+                || latest.isNewLeader() && latest.of(voter.node()).isEmpty()) {
+            return Optional.empty();
+        }
+        return latest.unavailability(voter.node())
+                .filter(error -> error.isEmpty() || !latest.of(voter.node()).orElseThrow().health().sealsDespiteError())
+                .map(error -> error.isEmpty() ? "it is not connected to the operator" : error)
+                .or(() -> latest.of(voter).isEmpty()
+                        ? Optional.of("it has lost its stored votes")
+                        : latest.of(voter).filter(agent -> agent.health().permanent().contains(uid))
+                                .map(_ -> "it gave a vote without expiry to an agent that shut down"));
+    }
+
+    Optional<Duration> lastVoteAt() {
+        return otherVoters().flatMap(voter -> latest.of(voter).stream())
+                .flatMap(agent -> Stream.ofNullable(agent.health().lastGrantAgeMillis().get(uid))
+                        .map(agent.receivedAt()::minusMillis))
+                .max(Duration::compareTo);
     }
 
     Pods pods() {

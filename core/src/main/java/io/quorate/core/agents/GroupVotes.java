@@ -19,13 +19,16 @@ import java.util.Set;
  *
  * @param configToSeal the config whose epoch the voters are asked to seal
  * @param freeSince since when enough votes for a seal have been free
+ * @param lastVoteAt when those votes were last granted. It is kept, because each report yields a slightly different time
  * @param unreportedVotes the votes that began after their holder's last sync. A node can be lost before it reports its first lease
  * @param isolatedSince when a plan first found a node isolated. The node stays so after the group has left it, until its agent syncs
  */
-public record GroupVotes(Optional<VotingConfig> configToSeal, Optional<Duration> freeSince, Set<Vote> unreportedVotes,
+public record GroupVotes(Optional<VotingConfig> configToSeal, Optional<Duration> freeSince,
+        Optional<Duration> lastVoteAt, Set<Vote> unreportedVotes,
         Map<String, Duration> isolatedSince, PeerConnectivity peers) {
 
-    public static final GroupVotes NONE = new GroupVotes(Optional.empty(), Optional.empty(), Set.of(), Map.of(),
+    public static final GroupVotes NONE = new GroupVotes(Optional.empty(), Optional.empty(), Optional.empty(), Set.of(),
+            Map.of(),
             PeerConnectivity.NONE);
     /** By then, the Node's Lease shows whether an isolated node is lost or only its agent is down. */
     private static final Duration ISOLATION_TIMEOUT = Duration.ofMinutes(2);
@@ -45,19 +48,22 @@ public record GroupVotes(Optional<VotingConfig> configToSeal, Optional<Duration>
         var nextPeers = group.isActive(node) && config.isPresent() && !config.equals(configToSeal)
                 ? peers.next(group, config.get(), before.filter(Group::leaseHeld).flatMap(Group::config).equals(config))
                 : peers;
-        return new GroupVotes(configToSeal, freeSince(group), Set.copyOf(votes), isolatedSince, nextPeers);
+        return new GroupVotes(configToSeal, freeSince(group), lastVoteAt(group), Set.copyOf(votes), isolatedSince,
+                nextPeers);
     }
 
     /** The request for a seal ends once all pods that ran under its config are proven stopped. */
     public GroupVotes afterPlan(GroupReports group) {
         var unproven = group.record().mandate().filter(voting -> voting.config().equals(configToSeal)
                 && Lists.any(group.record().unsettled(), instance -> voting.pods().contains(instance.podUid())));
-        return new GroupVotes(unproven.flatMap(VotingRecord::config), freeSince(group), unreportedVotes,
+        return new GroupVotes(unproven.flatMap(VotingRecord::config), freeSince(group), lastVoteAt(group),
+                unreportedVotes,
                 isolations(group, group.isolatedNode(unreportedVotes)), peers);
     }
 
     public GroupVotes afterSealRequest(VotingConfig config) {
-        return new GroupVotes(Optional.of(config), freeSince, unreportedVotes, isolatedSince, peers.withoutSuspicion());
+        return new GroupVotes(Optional.of(config), freeSince, lastVoteAt, unreportedVotes, isolatedSince,
+                peers.withoutSuspicion());
     }
 
     /** @param timing empty if all groups are to run without votes */
@@ -70,11 +76,15 @@ public record GroupVotes(Optional<VotingConfig> configToSeal, Optional<Duration>
         var availability = new AgentObservations.Availability(Map.copyOf(unavailable),
                 timing.isPresent() && unavailable.isEmpty(), isolations(group, isolated).keySet());
         return new AgentObservations(availability, group.pods(), VoterSelection.observe(declared, group, peers, timing),
-                group.lease(free, isolated.isPresent()), group.seal(configToSeal));
+                group.lease(free, isolated.isPresent()), group.seal(configToSeal, lastVoteAt(group)));
     }
 
     private Optional<Duration> freeSince(GroupReports group) {
         return Optional.of(freeSince.orElse(group.latest().now())).filter(_ -> group.areVotesFree());
+    }
+
+    private Optional<Duration> lastVoteAt(GroupReports group) {
+        return freeSince(group).flatMap(_ -> lastVoteAt.or(group::lastVoteAt));
     }
 
     private Map<String, Duration> isolations(GroupReports group, Optional<String> isolatedNow) {

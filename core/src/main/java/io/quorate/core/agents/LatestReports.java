@@ -15,7 +15,9 @@ import java.util.Set;
 public record LatestReports(Map<String, AgentReport> byNode, Duration now, Duration startedAt,
         Optional<Duration> leadingSince) {
 
-    /** An agent counts as connected for this long after a sync. Its long poll lasts at most 20 s. */
+    /** An agent counts as connected for this long after a sync. Its long poll lasts 20 s, and the status shows its loss within 30 s. */
+    private static final Duration CONNECTED_FOR = Duration.ofSeconds(27);
+    /** By then, every agent that works has synced. */
     public static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
     /** The time that agents get to find an operator that has just started. They retry every second. */
     private static final Duration STARTUP_GRACE = Duration.ofSeconds(10);
@@ -29,7 +31,7 @@ public record LatestReports(Map<String, AgentReport> byNode, Duration now, Durat
 
     boolean hasElapsed(Duration span, Duration since) { return now.minus(since).compareTo(span) >= 0; }
 
-    boolean isRecent(AgentReport report) { return !hasElapsed(SYNC_TIMEOUT, report.receivedAt()); }
+    public boolean isRecent(AgentReport report) { return !hasElapsed(CONNECTED_FOR, report.receivedAt()); }
 
     boolean isConnected(Member member) { return of(member).filter(this::isRecent).isPresent(); }
 

@@ -130,7 +130,7 @@ final class Impact {
             case FENCE -> Optional.of("A fence of " + from + " proves the stop.");
             case UNFENCED -> Optional.of("It accepts the evidence Unfenced.");
             case NODE_DELETION, NEVER_BOUND, REPLACEMENT, DECLARATION, IMPAIRED_KUBELET, CONNECTING_VOTERS,
-                    MANUAL_FENCE ->
+                    OBSTRUCTED_SEAL, MANUAL_FENCE ->
                 Optional.empty();
         });
     }

@@ -67,6 +67,11 @@ public final class Remedies {
             why += "The FencingMethod of " + node + " is not Ready; Quorate uses it as soon as it is. Run `kubectl"
                     + " get fencingmethods -o wide` to see what to fix. ";
         }
+        var obstructed = s.guarded(instance) && s.state().agents().seal().isObstructed();
+        if (obstructed) {
+            why += sealObstacles(s) + " Repair that, or bring " + node
+                    + " back. If neither is possible, the stop needs other proof. ";
+        }
         var ways = Stream.of(way(s, Evidence.Kind.OutOfService, "kubectl taint node " + node
                 + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
                 + (seen.get().outOfService() == OutOfService.OWN ? " --overwrite" : "")),
@@ -77,12 +82,19 @@ public final class Remedies {
                         + (seen.get().fencer() == ObservedNode.Fencer.NOTHING && s.declared().accepts(
                                 Evidence.Kind.NodeFenced) ? "create a FencingMethod that selects it, " : "")
                         + "or add OutOfService or Attested to spec.fencing.evidence."
-                : why + (s.guarded(instance)
+                : why + (s.guarded(instance) && !obstructed
                         ? "The other nodes may still be voting for " + node
                                 + ". Restore its connection to the API server, or power it off: once it has lost"
                                 + " their votes, the group fails over automatically. If it does not, make"
                         : "Power off " + node + ". Make")
                         + " sure that the machine is off, then run " + String.join(" or ", ways) + ".";
+    }
+
+    /** Names the voters that prevent a seal. */
+    public static String sealObstacles(Situation s) {
+        return s.state().agents().seal().obstacles().entrySet().stream()
+                .map(voter -> "The agent on " + voter.getKey() + " cannot seal the epoch: " + voter.getValue() + ".")
+                .collect(Collectors.joining(" "));
     }
 
     private static String afterReplacement(Situation s, Instance instance) {

@@ -39,6 +39,11 @@ public record Decision(long epoch, Instant time, Action action, String from, Str
         return times.heard().or(times::released).flatMap(from -> times.ready().map(r -> span(from, r)));
     }
 
+    /** Returns whether the node was lost at an unknown time, so that the outage may have been longer than {@link #recovery}. */
+    public boolean missedBeginning() {
+        return times.heard().isEmpty() && left().equals(Optional.of(ReleaseReason.NodeSilent));
+    }
+
     Decision readyAt(Instant now) {
         return new Decision(epoch, time, action, from, to, reason, evidence, times.readyAt(now));
     }

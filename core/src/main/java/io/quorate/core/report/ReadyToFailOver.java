@@ -3,6 +3,7 @@ package io.quorate.core.report;
 import io.quorate.core.owners.DeletedOwners;
 import io.quorate.core.owners.Quorum;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.proof.Remedies;
 import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Lists;
@@ -93,7 +94,8 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
                 ? TYPE.unknown(Reason.Starting, "The agent on " + node.name()
                         + " has not reported yet whether it can self-fence the group's pods.")
                 : TYPE.no(Reason.NoFencing, "If " + node.name() + " failed, an administrator would have to confirm"
-                        + " that it is powered off. " + remedy(node.fencer()) + votes(s, node));
+                        + " that it is powered off. " + remedy(node.fencer()) + votes(s, node)
+                        + (s.state().agents().seal().isObstructed() ? " " + Remedies.sealObstacles(s) : ""));
     }
 
     private static Condition promise(Situation s, Situation then, ObservedNode node, String proof) {
@@ -160,6 +162,9 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
                     + ". To find its pod, run `kubectl get pods -A -o wide"
                     + " -l app.kubernetes.io/name=quorate,app.kubernetes.io/component=agent`.";
         }
+        if (s.state().agents().seal().isObstructed()) {
+            return " Or move the group, which gives it new votes.";
+        }
         if (s.guarded(node)) {
             return " Or wait for the other voters: too few of them are online to seal the epoch.";
         }
@@ -189,7 +194,8 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
             case FENCE -> " is fenced";
             case UNFENCED -> " has stopped sending heartbeats";
             case NODE_DELETION -> "'s Node object is deleted";
-            case NEVER_BOUND, KUBELET, REPLACEMENT, DECLARATION, IMPAIRED_KUBELET, CONNECTING_VOTERS, MANUAL_FENCE ->
+            case NEVER_BOUND, KUBELET, REPLACEMENT, DECLARATION, IMPAIRED_KUBELET, CONNECTING_VOTERS, OBSTRUCTED_SEAL,
+                    MANUAL_FENCE ->
                 throw new IllegalArgumentException(routes.toString());
         };
     }

@@ -40,6 +40,8 @@ public enum ProofRoute {
     IMPAIRED_KUBELET,
     /** A new leader does not know yet whether the voters can seal the epoch. */
     CONNECTING_VOTERS,
+    /** The votes have expired, but a voter that the seal needs reports an error. The seal is tried, and a person is called. */
+    OBSTRUCTED_SEAL,
     /** A NodeFence is requested, but a person has to complete it: its method is manual, or has failed. */
     MANUAL_FENCE;
 
@@ -51,12 +53,14 @@ public enum ProofRoute {
         return switch (this) {
             case REVOCATION -> Revocation.isAvailable(s, node);
             // Only the agents' reports cover voters that are no longer owners.
-            case SEAL -> s.guarded(node) && (s.state().agents().seal().revocable() || s.record().mandate().orElseThrow()
-                    .isSealQuorum(voter -> !voter.node().equals(node.name()) && s.canVote(voter)));
+            case SEAL -> s.guarded(node) && !s.state().agents().seal().isObstructed()
+                    && (s.state().agents().seal().revocable() || s.record().mandate().orElseThrow()
+                            .isSealQuorum(voter -> !voter.node().equals(node.name()) && s.canVote(voter)));
             case FENCE -> node.fencer() == Fencer.METHOD && s.declared().accepts(Evidence.Kind.NodeFenced);
             case UNFENCED -> s.declared().accepts(Evidence.Kind.Unfenced);
             case NODE_DELETION -> s.declared().accepts(Evidence.Kind.NodeDeleted);
-            case NEVER_BOUND, KUBELET, REPLACEMENT, DECLARATION, IMPAIRED_KUBELET, CONNECTING_VOTERS, MANUAL_FENCE ->
+            case NEVER_BOUND, KUBELET, REPLACEMENT, DECLARATION, IMPAIRED_KUBELET, CONNECTING_VOTERS, OBSTRUCTED_SEAL,
+                    MANUAL_FENCE ->
                 false;
         };
     }
@@ -69,7 +73,11 @@ public enum ProofRoute {
             case KUBELET -> kubeletMayReport(s, instance) && (s.online(node.name()) || hasLostOnlyItsAgent(s, node));
             case IMPAIRED_KUBELET -> kubeletMayReport(s, instance) && !s.online(node.name()) && !down;
             case REVOCATION -> Revocation.applies(s, node) && !Revocation.isStuck(s, node);
-            case SEAL -> s.lost(node.name()) ? s.sealable(instance) : down && s.guarded(instance);
+            case SEAL -> s.lost(node.name())
+                    ? s.sealable(instance) && !OBSTRUCTED_SEAL.isOpen(s, instance, node)
+                    : down && s.guarded(instance);
+            case OBSTRUCTED_SEAL -> s.lost(node.name()) && s.sealable(instance) && !s.halted(instance)
+                    && s.state().agents().seal().isObstructed();
             case CONNECTING_VOTERS ->
                 s.lost(node.name()) && s.guarded(node) && s.state().agents().seal().votersConnecting();
             case FENCE -> isBeingFenced(s, instance, node)

@@ -12,6 +12,7 @@ import io.quorate.core.record.Decision;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
+import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.record.Workload;
 import io.quorate.core.spec.Resource;
 import io.quorate.core.state.Heartbeat;
@@ -134,11 +135,18 @@ public final class Starting {
     }
 
     /** The node that was left may be heard of again by now; then nothing is known of when it fell silent. */
-    private static Decision.Times times(Situation s) {
+    static Decision.Times times(Situation s) {
         var before = s.record().claim().filter(c -> c.state() == Claim.State.RELEASED);
         var heard = before.map(Claim::node).filter(s::lost).flatMap(s::node).map(ObservedNode::heartbeat)
                 .filter(h -> h.kind() != Heartbeat.Kind.UNPROVEN).map(h -> s.state().now().minus(h.unrenewedFor()));
-        return new Decision.Times(heard, before.map(c -> s.record().since()), before.flatMap(c -> fence(s, c)),
+        // A vote is accurate to a second. One from before the claim was for another node, and one after its release was revoked.
+        var voted = before.flatMap(Claim::left).filter(ReleaseReason.NodeSilent::equals)
+                .flatMap(_ -> s.state().agents().seal().lastVoteAt())
+                .map(time -> s.state().now().plus(time.minus(s.state().surroundings().monotonicNow())))
+                .filter(time -> time.isBefore(s.record().since())
+                        && s.record().history().stream().allMatch(d -> d.time().isBefore(time)));
+        return new Decision.Times(voted.or(() -> heard), before.map(c -> s.record().since()),
+                before.flatMap(c -> fence(s, c)),
                 Optional.empty());
     }
 

@@ -51,12 +51,15 @@ public record StopOutlook(List<ProofRoute> routes) {
 
     public boolean has(ProofRoute route) { return routes.contains(route); }
 
-    public boolean needsPerson() { return !Lists.any(routes, route -> route != ProofRoute.MANUAL_FENCE); }
+    public boolean needsPerson() {
+        return !Lists.any(routes, route -> route != ProofRoute.MANUAL_FENCE && route != ProofRoute.OBSTRUCTED_SEAL);
+    }
 
     /** Returns whether proof is likely enough to release the claim for it. A revocation has further conditions of its own. */
     boolean justifiesRelease() {
         return Lists.any(routes, route -> switch (route) {
-            case NEVER_BOUND, KUBELET, SEAL, FENCE, UNFENCED, NODE_DELETION, REPLACEMENT, DECLARATION, MANUAL_FENCE ->
+            case NEVER_BOUND, KUBELET, SEAL, FENCE, UNFENCED, NODE_DELETION, REPLACEMENT, DECLARATION, OBSTRUCTED_SEAL,
+                    MANUAL_FENCE ->
                 true;
             case REVOCATION, IMPAIRED_KUBELET, CONNECTING_VOTERS -> false;
         });

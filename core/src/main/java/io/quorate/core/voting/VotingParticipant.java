@@ -149,6 +149,11 @@ public record VotingParticipant(Voter voter, Optional<LeaseHolder> holder, long 
         return !voter.isFree(now) && !voter.vote().isPermanent();
     }
 
+    /** Returns whether this node's vote is granted for good, so that it cannot seal the epoch. */
+    public boolean hasPermanentGrant(Duration now) {
+        return !voter.isFree(now) && voter.vote().isPermanent();
+    }
+
     /** Returns the member to which the voter is locked, if any. */
     public Optional<Member> currentGrantee(Duration now) {
         return voter.isFree(now) ? Optional.empty() : voter.vote().holder();

@@ -1,0 +1,18 @@
+steps: []
+verdict: YES — The group has 3 of 3 owners online and needs 2.
+active: "n1, epoch 2"
+resources:
+  - "main: db-0 Ready"
+conditions:
+  Ready: TRUE Active — The group is active on n1 under epoch 2.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: TRUE InstancesReady — db-0 is ready on n1.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
+  Suspended: FALSE Quorate
+  Stalled: FALSE NoPersonNeeded
+  ReadyToFailOver: "FALSE NoFencing — If n1 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node. Or move the group, which gives it new votes. The agent on n3 cannot seal the epoch: it gave a vote without expiry to an agent that shut down."
+votes:
+  n1: "counted, ACTIVE Claimed"
+  n2: "counted, READY Eligible"
+  n3: "counted, READY Eligible"
+look again: on the next event
