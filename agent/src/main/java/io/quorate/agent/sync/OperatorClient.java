@@ -85,16 +85,12 @@ public final class OperatorClient implements AutoCloseable {
             while (!Thread.interrupted()) {
                 var startedAt = BootClock.uptime();
                 var refused = false;
-                // The short timeout serves only to find the leader. It would be too tight for a client that is kept.
-                var isSearch = consecutiveFailures > 0 && pace.beginQuickAttempt();
-                try (var client = new OperatorConnection(OperatorTls.sockets(caBundle), pace.connectTimeout(isSearch, timeouts))) {
-                        do {
-                            longPoll(client);
-                            lastLoggedError = "";
-                        } while (!isSearch && !Thread.currentThread().isInterrupted());
-                        endpoints.onConnectionClosed();
-                        continue;
-                } catch (IOException | RuntimeException | OutOfMemoryError e) {
+                try (var client = new OperatorConnection(OperatorTls.sockets(caBundle))) {
+ while (true) {
+ longPoll(client);
+ lastLoggedError = "";
+ }
+ } catch (IOException | RuntimeException | OutOfMemoryError e) {
                     if (!lastLoggedError.equals(e.toString())) {
                         lastLoggedError = e.toString();
                         LOG.warn("Cannot sync with the operator; using the last assignments received and retrying: {}",
@@ -125,7 +121,8 @@ public final class OperatorClient implements AutoCloseable {
         var sentAt = BootClock.uptime();
  var reported = currentState(sentAt);
         var overdue = voting.groupsWithOverdueHolder();
-        var response = client.post(endpoints.next(), AtomicFile.read(tokenFile).strip(), Json.write(reported));
+        var response = client.post(endpoints.next(), AtomicFile.read(tokenFile).strip(), Json.write(reported),
+ new OperatorConnection.Timeouts(pace.nextConnectTimeout(consecutiveFailures > 0), pace.handshakeTimeout(timeouts)));
         // The minimum keeps a series of immediate responses from using a whole CPU.
         Thread.sleep(MIN_POLL_DURATION);
         while (!completesWithin(response, pace.stateCheckInterval())) {

@@ -25,8 +25,10 @@ final class OperatorConnection implements AutoCloseable {
 
     record Response(URI url, int status, String body) {}
 
+    /** These apply if the request needs a new connection. */
+    record Timeouts(Duration connect, Duration handshake) {}
+
     private final SSLSocketFactory tls;
-    private final int connectTimeoutMillis;
     /** The JDK reuses a connection only for requests that have the same factory. */
     private Sockets sockets = new Sockets();
 
@@ -35,25 +37,22 @@ final class OperatorConnection implements AutoCloseable {
         System.setProperty("sun.net.http.retryPost", "false");
     }
 
-    /** @param connectTimeout applies to the TLS handshake too */
-    OperatorConnection(SSLSocketFactory tls, Duration connectTimeout) {
-        this.tls = tls;
-        connectTimeoutMillis = Math.toIntExact(connectTimeout.toMillis());
-    }
+    OperatorConnection(SSLSocketFactory tls) { this.tls = tls; }
 
     /** The previous request must have completed, or have been aborted. */
-    Future<Response> post(URI url, String token, String body) {
+    Future<Response> post(URI url, String token, String body, Timeouts timeouts) {
         var current = sockets;
-        var response = new FutureTask<>(() -> exchange(current, url, token, body));
+        var response = new FutureTask<>(() -> exchange(current, url, token, body, timeouts));
         Thread.ofPlatform().daemon().name("operator-poll").start(response);
         return response;
     }
 
-    private Response exchange(Sockets current, URI url, String token, String body) throws IOException {
+    private Response exchange(Sockets current, URI url, String token, String body, Timeouts timeouts)
+            throws IOException {
         var request = (HttpsURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
         request.setSSLSocketFactory(current);
-        request.setConnectTimeout(connectTimeoutMillis);
-        request.setReadTimeout(connectTimeoutMillis);
+        request.setConnectTimeout(Math.toIntExact(timeouts.connect().toMillis()));
+        request.setReadTimeout(Math.toIntExact(timeouts.handshake().toMillis()));
         request.setInstanceFollowRedirects(false);
         request.setRequestProperty("Authorization", "Bearer " + token);
         request.setRequestProperty("Content-Type", "application/json");
@@ -63,7 +62,9 @@ final class OperatorConnection implements AutoCloseable {
         }
         current.beginLongPoll();
         var status = request.getResponseCode();
-        try (var in = status < HttpURLConnection.HTTP_BAD_REQUEST ? request.getInputStream() : request.getErrorStream()) {
+        try (var in = status < HttpURLConnection.HTTP_BAD_REQUEST
+                ? request.getInputStream()
+                : request.getErrorStream()) {
             return new Response(url, status, in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }
     }
@@ -91,7 +92,8 @@ final class OperatorConnection implements AutoCloseable {
             latest = new Socket(Proxy.NO_PROXY);
             latest.setTcpNoDelay(true);
             latest.setKeepAlive(true);
-            return latest.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, 1).setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, 1)
+            return latest.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, 1)
+                    .setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, 1)
                     .setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, 2);
         }
 
@@ -107,12 +109,18 @@ final class OperatorConnection implements AutoCloseable {
         public Socket createSocket(InetAddress host, int port) throws IOException { throw withoutTimeout(); }
 
         @Override
-        public Socket createSocket(String host, int port, InetAddress local, int localPort) throws IOException { throw withoutTimeout(); }
+        public Socket createSocket(String host, int port, InetAddress local, int localPort) throws IOException {
+            throw withoutTimeout();
+        }
 
         @Override
-        public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) throws IOException { throw withoutTimeout(); }
+        public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) throws IOException {
+            throw withoutTimeout();
+        }
 
-        private static IOException withoutTimeout() { return new SocketException("A connection to the operator needs a timeout"); }
+        private static IOException withoutTimeout() {
+            return new SocketException("A connection to the operator needs a timeout");
+        }
 
         @Override
         public String[] getDefaultCipherSuites() { return tls.getDefaultCipherSuites(); }

@@ -11,11 +11,13 @@ final class SyncPace {
 
     /** How long after a change the next one is expected. */
     private static final Duration URGENT_FOR = Duration.ofSeconds(3);
+    /** The Service may list a new leader only after the controller manager has elected its own. */
+    private static final Duration URGENT_SEARCH_FOR = Duration.ofSeconds(30);
     /** Enough for a change of leader. After these, the operator is probably down. */
     private static final int MAX_QUICK_RETRIES = 60;
 
     private final Supplier<Duration> uptime;
-    private Duration urgentUntil = Duration.ZERO;
+    private Duration lastActivity = URGENT_SEARCH_FOR.negated();
     private int attempts;
 
     SyncPace(Supplier<Duration> uptime) {
@@ -24,20 +26,23 @@ final class SyncPace {
 
     /** Notes that this node's state has changed, or that votes are no longer renewed. */
     void onActivity() {
-        urgentUntil = uptime.get().plus(URGENT_FOR);
+        lastActivity = uptime.get();
     }
 
-    /** Returns whether the next attempt to find the leader gets a short timeout. Every third does not, in case the leader is just slow. */
-    boolean beginQuickAttempt() {
+    /**
+     * Returns the timeout for the next TCP connection. It is short, because the Service may still route to a node that has failed. Every
+     * third is longer, in case the network is just slow.
+     */
+    Duration nextConnectTimeout(boolean searching) {
         attempts = (attempts + 1) % 3;
-        return isUrgent() && attempts != 0;
+        return Duration.ofMillis(searching && wasActiveWithin(URGENT_SEARCH_FOR) && attempts != 0 ? 300 : 1000);
     }
 
-    private boolean isUrgent() { return uptime.get().compareTo(urgentUntil) < 0; }
+    private boolean wasActiveWithin(Duration time) { return uptime.get().minus(lastActivity).compareTo(time) < 0; }
 
     /** Returns how often a pending long poll checks whether the state that it reported is outdated. */
     Duration stateCheckInterval() {
-        return Duration.ofMillis(isUrgent() ? 50 : 500);
+        return Duration.ofMillis(wasActiveWithin(URGENT_FOR) ? 50 : 500);
     }
 
     /**
@@ -46,14 +51,12 @@ final class SyncPace {
      * @param refused whether nothing accepted the connection. That costs no replica anything, and the Service may choose another next time
      */
     Duration retryInterval(boolean refused, int consecutiveFailures) {
-        return Duration.ofMillis(isUrgent() || refused && consecutiveFailures <= MAX_QUICK_RETRIES ? 250 : 1000);
+        return Duration.ofMillis(
+                wasActiveWithin(URGENT_SEARCH_FOR) || refused && consecutiveFailures <= MAX_QUICK_RETRIES ? 250 : 1000);
     }
 
-    /**
-     * Returns the timeout for connecting, which includes the TLS handshake. It is short, because the Service may still route to a leader
-     * whose node has failed. It grows eightfold with repeated timeouts, because a handshake is slow when all processes start at once.
-     */
-    Duration connectTimeout(boolean isUrgentSearch, int timeouts) {
-        return Duration.ofMillis(isUrgentSearch ? 400 : 1000).multipliedBy(1 + Math.min(timeouts / 4, 7));
+    /** Returns the timeout for the TLS handshake. It grows with repeated timeouts, because a handshake is slow when all processes start at once. */
+    Duration handshakeTimeout(int timeouts) {
+        return Duration.ofSeconds(1 + Math.min(timeouts / 4, 7));
     }
 }

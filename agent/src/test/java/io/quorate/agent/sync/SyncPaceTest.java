@@ -22,6 +22,8 @@ class SyncPaceTest {
 
         now = now.plusSeconds(3);
         assertThat(pace.stateCheckInterval()).isEqualTo(idleCheck);
+        assertThat(pace.retryInterval(false, 1)).isLessThan(idleRetry);
+        now = now.plusSeconds(27);
         assertThat(pace.retryInterval(false, 1)).isEqualTo(idleRetry);
     }
 
@@ -29,14 +31,14 @@ class SyncPaceTest {
     void not_every_urgent_attempt_is_quick() {
         pace.onActivity();
 
-        assertThat(Stream.generate(pace::beginQuickAttempt).limit(3)).containsExactly(true, true, false);
+        assertThat(Stream.generate(() -> pace.nextConnectTimeout(true)).limit(3).map(Duration::toMillis))
+                .containsExactly(300L, 300L, 1000L);
     }
 
     @Test
-    void the_connect_timeout_grows_with_failures_up_to_a_limit() {
-        assertThat(pace.connectTimeout(true, 1)).isLessThan(pace.connectTimeout(false, 1))
-                .isLessThan(pace.connectTimeout(true, 4));
-        assertThat(pace.connectTimeout(false, 1000)).hasSeconds(8);
+    void the_handshake_timeout_grows_with_failures_up_to_a_limit() {
+        assertThat(pace.handshakeTimeout(1)).isLessThan(pace.handshakeTimeout(4));
+        assertThat(pace.handshakeTimeout(1000)).hasSeconds(8);
     }
 
     @Test
