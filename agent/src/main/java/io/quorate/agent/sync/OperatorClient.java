@@ -86,11 +86,12 @@ public final class OperatorClient implements AutoCloseable {
                 var startedAt = BootClock.uptime();
                 var refused = false;
                 try (var client = new OperatorConnection(OperatorTls.sockets(caBundle))) {
- while (true) {
- longPoll(client);
- lastLoggedError = "";
- }
- } catch (IOException | RuntimeException | OutOfMemoryError e) {
+                    while (!Thread.currentThread().isInterrupted()) {
+                        longPoll(client);
+                        lastLoggedError = "";
+                    }
+                    return;
+                } catch (IOException | RuntimeException | OutOfMemoryError e) {
                     if (!lastLoggedError.equals(e.toString())) {
                         lastLoggedError = e.toString();
                         LOG.warn("Cannot sync with the operator; using the last assignments received and retrying: {}",
@@ -99,7 +100,7 @@ public final class OperatorClient implements AutoCloseable {
                     consecutiveFailures++;
                     var timedOut = e.getCause() instanceof SocketTimeoutException;
                     refused = e.getCause() instanceof ConnectException || e.getCause() instanceof NoRouteToHostException
- || e.getCause() instanceof UnknownHostException;
+                            || e.getCause() instanceof UnknownHostException;
                     var connected = !timedOut && !refused;
                     timeouts = connected ? 0 : timeouts + (timedOut ? 1 : 0);
                     if (endpoints.failOver(consecutiveFailures, connected)) {
@@ -119,13 +120,14 @@ public final class OperatorClient implements AutoCloseable {
 
     private void longPoll(OperatorConnection client) throws IOException, InterruptedException {
         var sentAt = BootClock.uptime();
- var reported = currentState(sentAt);
+        var reported = currentState(sentAt);
         var overdue = voting.groupsWithOverdueHolder();
         var response = client.post(endpoints.next(), AtomicFile.read(tokenFile).strip(), Json.write(reported),
- new OperatorConnection.Timeouts(pace.nextConnectTimeout(consecutiveFailures > 0), pace.handshakeTimeout(timeouts)));
-        // The minimum keeps a series of immediate responses from using a whole CPU.
-        Thread.sleep(MIN_POLL_DURATION);
-        while (!completesWithin(response, pace.stateCheckInterval())) {
+                new OperatorConnection.Timeouts(pace.nextConnectTimeout(consecutiveFailures > 0),
+                        pace.handshakeTimeout(timeouts)));
+        // The first wait is not shortened, so that a request is not overtaken by the one that replaces it.
+        for (var wait = pace.stateCheckInterval(); !completesWithin(response, wait); wait = voting
+                .untilNextFreeVote(pace.stateCheckInterval())) {
             // Restart the poll to report a change at once. Also restart it when a peer stops renewing its lease: the operator may have
             // been running on that peer's node, and then no response will come.
             if (!currentState(sentAt).equals(reported) || !overdue.containsAll(voting.groupsWithOverdueHolder())) {
@@ -135,11 +137,15 @@ public final class OperatorClient implements AutoCloseable {
             }
         }
         handle(response);
+        // The pause keeps a series of immediate responses from using a whole CPU.
+        if (currentState(sentAt).groups().equals(reported.groups())) {
+            Thread.sleep(sentAt.plus(MIN_POLL_DURATION).minus(BootClock.uptime()));
+        }
     }
 
     private static boolean completesWithin(Future<?> response, Duration timeout) throws InterruptedException {
         try {
-            var _ = response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException _) {
             // The caller reports a failure when it reads the result.
         }
@@ -153,7 +159,7 @@ public final class OperatorClient implements AutoCloseable {
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());
         }
-        // Any response, even an error, shows that the connect timeout is long enough.
+        // Any response, even an error, shows that the handshake timeout is long enough.
         consecutiveFailures = 0;
         timeouts = 0;
         if (response.status() != HttpURLConnection.HTTP_OK) {
@@ -188,18 +194,20 @@ public final class OperatorClient implements AutoCloseable {
     }
 
     /** @param sentAt ages are reported as of this time, so that they do not count as a change during a poll */
- private SyncRequest currentState(Duration sentAt) {
+    private SyncRequest currentState(Duration sentAt) {
         var started = pods.startedPods();
         var now = BootClock.uptime();
         var groups = voting.assignments().stream()
                 .map(a -> groupState(a, started.getOrDefault(a.groupUid(), List.of()), now)).toList();
         trackActivity(Set.copyOf(groups));
+        var voterError = Optional.of(responseError).filter(e -> !e.isEmpty()).or(voting::problem);
+        var error = voterError.or(pods::problem);
         return new SyncRequest(voting.self().number(), voting.address().getAddress().getHostAddress(),
                 voting.address().getPort(), knownVersion, groups,
-                Optional.of(responseError).filter(e -> !e.isEmpty()).or(voting::problem).or(pods::problem)
-                        .orElse(null),
+                error.orElse(null),
                 voting.assignments().stream().filter(a -> a.pairKeys().size() < a.peers().size() - 1)
-                        .map(Assignment::groupUid).collect(Collectors.toSet()), voting.health(sentAt));
+                        .map(Assignment::groupUid).collect(Collectors.toSet()),
+                voting.health(sentAt, error.isPresent() && voterError.isEmpty()));
     }
 
     private void trackActivity(Set<SyncRequest.GroupState> groups) {

@@ -29,6 +29,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -55,8 +56,8 @@ public final class VotingService implements AutoCloseable {
     private static final int ROLLBACK_NOTICE_COPIES = 3;
 
     private final VoterStateStore store;
- private final DiskHealth disk;
- private final PacketLoss packetLoss = new PacketLoss();
+    private final DiskHealth disk;
+    private final PacketLoss packetLoss = new PacketLoss();
     private final Supplier<Duration> uptime;
     private final DatagramChannel channel;
     private final InetSocketAddress address;
@@ -91,7 +92,7 @@ public final class VotingService implements AutoCloseable {
     public VotingService(VoterStateStore store, Supplier<Duration> uptime, InetSocketAddress address)
             throws IOException {
         this.store = store;
- disk = new DiskHealth(store.directory());
+        disk = new DiskHealth(store.directory());
         this.uptime = uptime;
         keys = new VoteKeys(store.self(), this::assignment, uptime);
         codec = new VotePacketCodec(keys);
@@ -115,7 +116,7 @@ public final class VotingService implements AutoCloseable {
     public void checkDisk() { disk.check(assignments.size(), uptime.get()); }
 
     /** @param asOf the time at which the ages end */
-    public VoteHealth health(Duration asOf) {
+    public VoteHealth health(Duration asOf, boolean sealsDespiteError) {
         var permanent = new HashSet<String>();
         var ages = new HashMap<String, Long>();
         voters.forEach((groupUid, voter) -> {
@@ -124,7 +125,7 @@ public final class VotingService implements AutoCloseable {
             }
             voter.lastExpiredGrant().ifPresent(time -> ages.put(groupUid, asOf.minus(time).toMillis()));
         });
-        return new VoteHealth(permanent, packetLoss.lossyPeers(uptime.get()), ages);
+        return new VoteHealth(permanent, packetLoss.lossyPeers(uptime.get()), ages, sealsDespiteError);
     }
 
     /** Returns whether another agent process is waiting to take over on this node. */
@@ -156,6 +157,7 @@ public final class VotingService implements AutoCloseable {
             try {
                 voter(assignment.groupUid()).seal(assignment.epochToSeal());
             } catch (IOException e) {
+                disk.onFailedWrite(e, uptime.get());
                 LOG.error(
                         "Cannot persist the epoch seal of group {}; retrying in 1s, and its failover may be delayed: {}",
                         assignment.name(), e.toString());
@@ -205,6 +207,14 @@ public final class VotingService implements AutoCloseable {
                         || p.holder().filter(
                                 h -> h.lacksVotes(now) && now.compareTo(h.expiresAt()) < 0 && !p.hasPermanentLease())
                                 .isPresent());
+    }
+
+    /** Returns the time until one of this node's votes expires, or the limit if that is shorter. */
+    public Duration untilNextFreeVote(Duration limit) {
+        var now = uptime.get();
+        return voters.values().stream().map(v -> v.participant().voter().lockedUntil().minus(now))
+                .filter(Duration::isPositive)
+                .reduce(limit, BinaryOperator.minBy(Duration::compareTo));
     }
 
     public long lastVotedEpoch(String groupUid) {
@@ -310,9 +320,9 @@ public final class VotingService implements AutoCloseable {
                         .forEach(m -> respond(self(), m).ifPresent(response -> onResponse(self(), response, false))));
             } else {
                 if (messages.stream().anyMatch(VoteMessage.Request.class::isInstance)) {
- packetLoss.onRequest(peer.getKey().node(), uptime.get());
- }
- send(peer.getKey(), peer.getValue(), messages, peerNonces.getOrDefault(peer.getKey(), 0L));
+                    packetLoss.onRequest(peer.getKey().node(), uptime.get());
+                }
+                send(peer.getKey(), peer.getValue(), messages, peerNonces.getOrDefault(peer.getKey(), 0L));
             }
         });
     }
@@ -396,7 +406,7 @@ public final class VotingService implements AutoCloseable {
      */
     private void onResponse(Member voter, VoteMessage.Response response, boolean learnedNonce) {
         packetLoss.onResponse(voter.node(), uptime.get());
- var preVoteSucceeded = voter(response.groupUid()).recordResponse(voter, response);
+        var preVoteSucceeded = voter(response.groupUid()).recordResponse(voter, response);
         if (preVoteSucceeded || learnedNonce) {
             sendToPeers(assignment(response.groupUid()).stream().toList(), this::nextMessage,
                     peer -> preVoteSucceeded || peer.equals(voter));
