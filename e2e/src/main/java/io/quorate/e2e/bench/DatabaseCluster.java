@@ -2,6 +2,7 @@ package io.quorate.e2e.bench;
 
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.quorate.e2e.binaries.Binaries;
+import io.quorate.e2e.cluster.ClusterWait;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.Groups;
 import io.quorate.e2e.cluster.NodeNetwork;
@@ -20,7 +21,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
@@ -33,7 +33,6 @@ public final class DatabaseCluster implements AutoCloseable {
 
     static final String INSTALLED = "quorate-system";
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4");
-    private static final Duration TIMEOUT = Duration.ofMinutes(4);
     /** Quorate distrusts owners that have been up for less than {@code operator.nodeDownAfter}. */
     public static final Duration CALM = Duration.ofSeconds(20);
 
@@ -105,7 +104,7 @@ public final class DatabaseCluster implements AutoCloseable {
                 "--set",
                 "operator.image.repository=" + OperatorImage.REPOSITORY, "--set-string",
                 "operator.image.tag=" + OperatorImage.TAG);
-        await("new pods get the agent's volume",
+        ClusterWait.until("new pods get the agent's volume",
                 () -> plane.kubectl("get", "csidriver", "quorate.io", "-o", "yaml").contains("agents: heard"));
         groups = new Groups(plane.client(), Postgres.NAMESPACE);
         clientNode = nodes.getLast();
@@ -131,7 +130,8 @@ public final class DatabaseCluster implements AutoCloseable {
     /** Returns the node of the leading operator. */
     RealNode leaderNode() {
         var client = plane.client();
-        return Awaitility.await("an operator leads").atMost(TIMEOUT).pollDelay(Duration.ZERO).ignoreExceptions()
+        return Awaitility.await("an operator leads").atMost(ClusterWait.TIMEOUT).pollDelay(Duration.ZERO)
+                .ignoreExceptions()
                 .until(() -> {
                     var holder = client.leases().inNamespace(INSTALLED).withName("quorate").get().getSpec()
                             .getHolderIdentity();
@@ -157,7 +157,7 @@ public final class DatabaseCluster implements AutoCloseable {
 
     /** Returns the node to which the group's pod is bound, as soon as that is one of the given ones. */
     RealNode awaitPodOn(List<RealNode> nodes) {
-        return Awaitility.await("the pod is bound").atMost(TIMEOUT).pollInterval(Duration.ofMillis(20))
+        return Awaitility.await("the pod is bound").atMost(ClusterWait.TIMEOUT).pollInterval(Duration.ofMillis(20))
                 .ignoreExceptions().until(() -> {
                     var bound = groups.pods(Postgres.GROUP).getFirst().getSpec().getNodeName();
                     return nodes.stream().filter(node -> node.name().equals(bound)).findFirst();
@@ -202,18 +202,13 @@ public final class DatabaseCluster implements AutoCloseable {
 
     void awaitHealthy() {
         stacked.ifPresent(StackedControlPlane::awaitApiServers);
-        await("the group can fail over",
+        ClusterWait.until("the group can fail over",
                 () -> groups.status(Postgres.GROUP, "Ready").equals("True")
                         && groups.votes(Postgres.GROUP).equals("3/3")
                         && groups.message(Postgres.GROUP, "ReadyToFailOver").contains("also stop voting"));
         plane.kubectl("-n", INSTALLED, "rollout", "status", "deployment/quorate",
-                "--timeout=" + TIMEOUT.toSeconds() + "s");
+                "--timeout=" + ClusterWait.TIMEOUT.toSeconds() + "s");
         postgres.awaitCommitAfter(Instant.now());
-    }
-
-    static void await(String what, Callable<Boolean> condition) {
-        Awaitility.await(what).atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(500))
-                .ignoreExceptions().until(condition);
     }
 
     String instanceUid() { return groups.pods(Postgres.GROUP).getFirst().getMetadata().getUid(); }

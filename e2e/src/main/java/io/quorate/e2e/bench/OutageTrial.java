@@ -1,6 +1,7 @@
 package io.quorate.e2e.bench;
 
 import io.quorate.e2e.bench.FailureSchedule.Round;
+import io.quorate.e2e.cluster.ClusterWait;
 import io.quorate.e2e.cluster.Groups;
 import io.quorate.e2e.realnode.RealNode;
 import java.time.Duration;
@@ -100,7 +101,7 @@ public final class OutageTrial {
     /** Like {@link #pause}, and checks that the group asks for no person meanwhile. */
     void endure(Duration time) {
         var end = Instant.now().plus(time);
-        DatabaseCluster.await("the failure has lasted for " + time, () -> {
+        ClusterWait.until("the failure has lasted for " + time, () -> {
             checkNotStalled();
             return Instant.now().isAfter(end);
         });
@@ -109,7 +110,7 @@ public final class OutageTrial {
     /** Waits until the group has left the node on which its instance has just died, and checks that it does not claim to be ready there. */
     void awaitDeparture(RealNode node) {
         var deadline = Instant.now().plus(STATUS_DELAY);
-        DatabaseCluster.await("the group leaves " + node.name(), () -> {
+        ClusterWait.until("the group leaves " + node.name(), () -> {
             var isOverdue = Instant.now().isAfter(deadline);
             var isReady = holds("Ready");
             var hasLeft = !node.name().equals(groups.activeNode(Postgres.GROUP));
@@ -120,14 +121,14 @@ public final class OutageTrial {
 
     /** Waits until a condition has this status, and a message that contains the text. */
     void awaitCondition(String condition, String status, String text) {
-        DatabaseCluster.await(condition + " says: " + text,
+        ClusterWait.until(condition + " says: " + text,
                 () -> groups.status(Postgres.GROUP, condition).equals(status)
                         && groups.message(Postgres.GROUP, condition).contains(text));
     }
 
     void awaitService(Predicate<String> isExpectedNode) {
         var since = Instant.now();
-        DatabaseCluster.await("the group serves again", () -> {
+        ClusterWait.until("the group serves again", () -> {
             checkNotStalled();
             return holds("Ready") && isExpectedNode.test(groups.activeNode(Postgres.GROUP))
                     && cluster.client().hasCommitAfter(since);

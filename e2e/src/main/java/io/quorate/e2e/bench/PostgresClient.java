@@ -1,5 +1,6 @@
 package io.quorate.e2e.bench;
 
+import io.quorate.e2e.cluster.ClusterWait;
 import io.quorate.e2e.realnode.RealNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -68,7 +69,7 @@ final class PostgresClient implements AutoCloseable {
     }
 
     void awaitCommitAfter(Instant time) {
-        DatabaseCluster.await("the client commits after " + time, () -> hasCommitAfter(time));
+        ClusterWait.until("the client commits after " + time, () -> hasCommitAfter(time));
     }
 
     /** Returns the longest gap that ends after a time. */

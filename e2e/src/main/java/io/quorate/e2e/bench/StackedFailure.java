@@ -1,5 +1,6 @@
 package io.quorate.e2e.bench;
 
+import io.quorate.e2e.cluster.ClusterWait;
 import io.quorate.e2e.realnode.RealNode;
 import io.quorate.e2e.stacked.OperatorConnections.Lost;
 import java.time.Duration;
@@ -67,7 +68,7 @@ public enum StackedFailure implements Scenario {
             trial.awaitService(node -> !node.equals(failing.name()));
             stacked.observeWithout(cluster.activeNode());
             failing.boot();
-            DatabaseCluster.await("the agent has restarted",
+            ClusterWait.until("the agent has restarted",
                     () -> !failing.shell("pgrep -f '[i]o.quorate.agent.Main'").isEmpty());
             trial.pause(AFTER_RETURN);
         }

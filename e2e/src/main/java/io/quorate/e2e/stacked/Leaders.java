@@ -3,6 +3,7 @@ package io.quorate.e2e.stacked;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.quorate.e2e.cluster.ClusterWait;
 import io.quorate.e2e.process.Parallel;
 import io.quorate.e2e.realnode.RealNode;
 import java.io.IOException;
@@ -19,7 +20,7 @@ public record Leaders(KubernetesClient client, List<RealNode> nodes) {
     static final List<String> CONTROLLERS = List.of("kube-controller-manager", "kube-scheduler");
 
     public void moveEtcdTo(RealNode target) {
-        StackedControlPlane.await(target.name() + " leads etcd", () -> {
+        ClusterWait.until(target.name() + " leads etcd", () -> {
             var status = etcd(target, "status", "{}");
             var member = status.required("header").required("member_id");
             if (member.equals(status.get("leader"))) {
@@ -52,7 +53,7 @@ public record Leaders(KubernetesClient client, List<RealNode> nodes) {
             var former = others.stream().filter(node -> leads(controller, List.of(node))).toList();
             var program = "^[^ ]*/" + controller + " ";
             others.forEach(node -> node.signal("STOP", program));
-            StackedControlPlane.await("the " + controller + " has a new leader", () -> {
+            ClusterWait.until("the " + controller + " has a new leader", () -> {
                 if (leads(controller, others)) {
                     client.leases().inNamespace("kube-system").withName(controller).delete();
                 }

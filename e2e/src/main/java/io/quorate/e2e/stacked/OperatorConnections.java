@@ -1,5 +1,6 @@
 package io.quorate.e2e.stacked;
 
+import io.quorate.e2e.cluster.ClusterWait;
 import io.quorate.e2e.realnode.RealNode;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +51,7 @@ public record OperatorConnections(List<RealNode> nodes, String service, List<Str
         whileRoutedTo(watches, this::reconnectAll);
         Awaitility.await().pollDelay(REQUEST_GAP).until(() -> true);
         whileRoutedTo(requests,
-                () -> operators.forEach(pod -> StackedControlPlane.await("the requests have moved", () -> {
+                () -> operators.forEach(pod -> ClusterWait.until("the requests have moved", () -> {
                     var busy = connections(pod).stream().filter(c -> c.idle().compareTo(REQUEST_GAP) < 0).toList();
                     var misplaced = busy.stream().filter(c -> !c.server().equals(requests)).toList();
                     misplaced.forEach(c -> c.server().shell("ss -K dst " + c.peer()));
@@ -60,7 +61,7 @@ public record OperatorConnections(List<RealNode> nodes, String service, List<Str
 
     private void reconnectAll() {
         operators.forEach(pod -> nodes.forEach(node -> node.shell("ss -K " + filter(pod))));
-        StackedControlPlane.await("the operators have reconnected",
+        ClusterWait.until("the operators have reconnected",
                 () -> operators.stream().allMatch(pod -> connections(pod).size() > WATCHES));
     }
 

@@ -1,19 +1,17 @@
 package io.quorate.e2e.stacked;
 
+import io.quorate.e2e.cluster.ClusterWait;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.NodeNetwork;
 import io.quorate.e2e.process.Command;
 import io.quorate.e2e.process.Unmet;
 import io.quorate.e2e.realnode.RealNode;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 
 /**
  * Runs etcd, an API server, a controller manager and a scheduler on each of some real nodes, with leader election and default timings.
@@ -108,14 +106,15 @@ public final class StackedControlPlane implements AutoCloseable {
     /** Reconnects the harness to this node's API server, and waits until that is ready. */
     public void observeThrough(RealNode node) {
         forwarder.switchTo(node.address());
-        await("the API server of " + node.name() + " is ready",
+        ClusterWait.until("the API server of " + node.name() + " is ready",
                 () -> plane.kubectl("get", "--raw", "/readyz").equals("ok"));
     }
 
     /** Waits until the Service {@code kubernetes} lists all API servers. */
     public void awaitApiServers() {
-        await("all API servers serve", () -> plane.client().discovery().v1().endpointSlices().inNamespace("default")
-                .withName("kubernetes").get().getEndpoints().size() == nodes.size());
+        ClusterWait.until("all API servers serve",
+                () -> plane.client().discovery().v1().endpointSlices().inNamespace("default")
+                        .withName("kubernetes").get().getEndpoints().size() == nodes.size());
     }
 
     public void stopApiServers() {
@@ -126,12 +125,6 @@ public final class StackedControlPlane implements AutoCloseable {
         nodes.forEach(node -> node.shell("rm /run/kube-apiserver.down"));
         observeThrough(
                 nodes.stream().filter(node -> node.address().equals(forwarder.target())).findFirst().orElseThrow());
-    }
-
-    static void await(String what, Callable<Boolean> condition) {
-        Awaitility.await(what).atMost(Duration.ofMinutes(4)).pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(500))
-                .ignoreExceptions().until(condition);
     }
 
     @Override
