@@ -4,8 +4,6 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.quorate.observe.heartbeat.Heartbeats;
 import java.time.Duration;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Feeds the renewals of node Leases into {@link Heartbeats}, and reports each node whose heartbeats start, stop or resume.
@@ -16,8 +14,6 @@ public final class NodeLeaseWatcher {
     static final String NAMESPACE = "kube-node-lease";
     /** How often {@link #checkForMissedHeartbeats} is to be called. */
     static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
-
-    private static final Logger LOG = LoggerFactory.getLogger(NodeLeaseWatcher.class);
 
     private final Heartbeats heartbeats;
     private final Consumer<String> onChange;
@@ -41,10 +37,6 @@ public final class NodeLeaseWatcher {
 
     /** Reports the nodes that have timed out or recovered since the last call. A missed renewal produces no event. */
     public void checkForMissedHeartbeats() {
-        try {
-            heartbeats.pollChanges().forEach(onChange);
-        } catch (RuntimeException e) { // A scheduled task that throws is never run again.
-            LOG.error("Cannot check the nodes for missed heartbeats because of a bug in Quorate; retrying", e);
-        }
+        heartbeats.pollChanges().forEach(onChange);
     }
 }

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -100,6 +101,21 @@ class EventSourcesTest {
     void stop() {
         operator.stop();
         sources.close();
+    }
+
+    /** A scheduled task that throws is never run again, and no later node loss would be detected. */
+    @Test
+    void a_repeated_task_runs_again_after_it_has_thrown() throws InterruptedException {
+        var runs = new AtomicInteger();
+
+        sources.repeat(() -> {
+            if (runs.incrementAndGet() == 1) {
+                throw new IllegalStateException("a bug");
+            }
+            reconciled.add("the second run");
+        }, NodeLeaseWatcher.CHECK_INTERVAL);
+
+        await("the second run");
     }
 
     @Test
