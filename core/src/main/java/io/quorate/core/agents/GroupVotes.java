@@ -48,16 +48,16 @@ public record GroupVotes(Optional<VotingConfig> configToSeal, Optional<Duration>
         var nextPeers = group.isActive(node) && config.isPresent() && !config.equals(configToSeal)
                 ? peers.next(group, config.get(), before.filter(Group::leaseHeld).flatMap(Group::config).equals(config))
                 : peers;
-        return new GroupVotes(configToSeal, freeSince(group), lastVoteAt(group), Set.copyOf(votes), isolatedSince,
-                nextPeers);
+        var free = freeSince(group);
+        return new GroupVotes(configToSeal, free, lastVoteAt(group, free), Set.copyOf(votes), isolatedSince, nextPeers);
     }
 
     /** The request for a seal ends once all pods that ran under its config are proven stopped. */
     public GroupVotes afterPlan(GroupReports group) {
         var unproven = group.record().mandate().filter(voting -> voting.config().equals(configToSeal)
                 && Lists.any(group.record().unsettled(), instance -> voting.pods().contains(instance.podUid())));
-        return new GroupVotes(unproven.flatMap(VotingRecord::config), freeSince(group), lastVoteAt(group),
-                unreportedVotes,
+        var free = freeSince(group);
+        return new GroupVotes(unproven.flatMap(VotingRecord::config), free, lastVoteAt(group, free), unreportedVotes,
                 isolations(group, group.isolatedNode(unreportedVotes)), peers);
     }
 
@@ -76,15 +76,15 @@ public record GroupVotes(Optional<VotingConfig> configToSeal, Optional<Duration>
         var availability = new AgentObservations.Availability(Map.copyOf(unavailable),
                 timing.isPresent() && unavailable.isEmpty(), isolations(group, isolated).keySet());
         return new AgentObservations(availability, group.pods(), VoterSelection.observe(declared, group, peers, timing),
-                group.lease(free, isolated.isPresent()), group.seal(configToSeal, lastVoteAt(group)));
+                group.lease(free, isolated.isPresent()), group.seal(configToSeal, lastVoteAt(group, free)));
     }
 
     private Optional<Duration> freeSince(GroupReports group) {
         return Optional.of(freeSince.orElse(group.latest().now())).filter(_ -> group.areVotesFree());
     }
 
-    private Optional<Duration> lastVoteAt(GroupReports group) {
-        return freeSince(group).flatMap(_ -> lastVoteAt.or(group::lastVoteAt));
+    private Optional<Duration> lastVoteAt(GroupReports group, Optional<Duration> free) {
+        return free.flatMap(_ -> lastVoteAt.or(group::lastVoteAt));
     }
 
     private Map<String, Duration> isolations(GroupReports group, Optional<String> isolatedNow) {

@@ -149,7 +149,7 @@ public record VotingParticipant(Voter voter, Optional<LeaseHolder> holder, long 
         return !voter.isFree(now) && !voter.vote().isPermanent();
     }
 
-    /** Returns whether this node's vote is granted for good, so that it cannot seal the epoch. */
+    /** Returns whether this node's vote never expires, so that it cannot seal the epoch. */
     public boolean hasPermanentGrant(Duration now) {
         return !voter.isFree(now) && voter.vote().isPermanent();
     }
