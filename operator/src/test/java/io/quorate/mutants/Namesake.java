@@ -18,10 +18,14 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 /** The test that has the name of a class: what guards its rules first of all, and in no time. */
 final class Namesake {
 
+    private static final List<String> HEARTBEATS = List.of("observe.heartbeat.HeartbeatsTest",
+            "observe.heartbeat.HeartbeatsIntervalTest", "observe.heartbeat.HeartbeatsMassSilenceTest",
+            "observe.heartbeat.HeartbeatsNodeStatusTest");
     /** The classes whose tests have other names, or are split into several classes. */
     private static final Map<String, List<String>> TESTS = Map.of(
-            "core.state.LivenessTiming", List.of("observe.heartbeat.HeartbeatsTest"),
-            "observe.heartbeat.ApiServerContact", List.of("observe.heartbeat.HeartbeatsTest"),
+            "observe.heartbeat.Heartbeats", HEARTBEATS,
+            "core.state.LivenessTiming", HEARTBEATS,
+            "observe.heartbeat.ApiServerContact", HEARTBEATS,
             "observe.GroupPodReader", List.of("observe.ObserverTest"),
             "reconcile.Reconciliation", List.of("reconcile.ReconciliationTest", "reconcile.ReconciliationErrorsTest",
                     "reconcile.ReconciliationPermitsTest", "simulation.NodePoolCostTest"),
