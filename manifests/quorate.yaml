@@ -2635,6 +2635,8 @@ metadata:
     helm.sh/chart: quorate-0.3.0
 spec:
   selector: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: operator}
+  # Only the controller manager adds an address, and it may be electing its leader just when a restarted replica takes over.
+  publishNotReadyAddresses: true
   ports:
   - {port: 443, targetPort: agents}
 

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
@@ -248,6 +249,14 @@ class ChartTest {
         assertThat(made).filteredOn(m -> m.getKind().equals("ValidatingAdmissionPolicyBinding"))
                 .filteredOn(m -> !json(m).at("/spec/validationActions/0").asText().equals("Deny"))
                 .extracting(m -> m.getMetadata().getName()).containsExactly("quorate-two-nodes");
+    }
+
+    /** The leader may die together with the controller manager, before the other replica is ready. */
+    @Test
+    void agents_can_reach_a_replica_that_is_not_listed_as_ready_yet(ControlPlane plane) throws IOException {
+        var service = one(HelmChart.dryRun(plane), Service.class, "quorate-agents");
+
+        assertThat(service.getSpec().getPublishNotReadyAddresses()).isTrue();
     }
 
     /** Elsewhere nobody has the rights of the webhook, and it is not there. */
