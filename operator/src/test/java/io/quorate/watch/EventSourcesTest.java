@@ -2,9 +2,13 @@ package io.quorate.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -17,9 +21,14 @@ import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.config.Settings;
 import io.quorate.fixture.Manifests;
 import io.quorate.observe.heartbeat.Heartbeats;
+import io.quorate.port.client.Connection;
 import io.quorate.port.client.KubernetesApi;
 import io.quorate.record.ClusterRecords;
 import io.quorate.report.Events;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
@@ -83,24 +92,59 @@ class EventSourcesTest {
 
     @BeforeEach
     void start() throws InterruptedException {
-        var api = new KubernetesApi(client, "quorate-system");
-        sources = new EventSources(client, Settings.from(Map.of()),
+        create(ResourceGroup.class, "db", "nodes: [w1]");
+        create(ResourceGroup.class, "cache", "nodes: [w1], constraints: {sameNode: [{group: db}]}");
+        startOperator(client);
+        await("cache sees db and no w1", "db sees db and no w1");
+    }
+
+    private void startOperator(KubernetesClient connection) {
+        var api = new KubernetesApi(connection, "quorate-system");
+        sources = new EventSources(connection, Settings.from(Map.of()),
                 new Heartbeats(System::nanoTime, Duration.ofSeconds(20), Duration.ZERO),
                 new Events(api, Clock.systemUTC(), Runnable::run),
                 new ClusterRecords(api, "quorate-system", Clock.systemUTC()));
-        create(ResourceGroup.class, "db", "nodes: [w1]");
-        create(ResourceGroup.class, "cache", "nodes: [w1], constraints: {sameNode: [{group: db}]}");
-        operator = new Operator(o -> o.withKubernetesClient(client).withCloseClientOnStop(false));
+        operator = new Operator(o -> o.withStopOnInformerErrorDuringStartup(false).withKubernetesClient(connection)
+                .withCloseClientOnStop(false));
         operator.register(new GroupRecorder());
         operator.register(new RelocationRecorder());
         operator.start();
-        await("cache sees db and no w1", "db sees db and no w1");
     }
 
     @AfterEach
     void stop() {
         operator.stop();
         sources.close();
+    }
+
+    /** An API server that has just restarted serves lists, but rejects watches until its cache is ready. */
+    @Test
+    void a_rejected_first_watch_does_not_hold_up_the_start() throws IOException, InterruptedException {
+        stop();
+        client.resource(Manifests.read("{metadata: {name: w1}, spec: {}}", Node.class)).create();
+        var busy = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0, "/",
+                exchange -> exchange.sendResponseHeaders(429, -1));
+        busy.start();
+        var nodeWatches = new AtomicInteger();
+        var rejectFirst = new Interceptor() {
+            @Override
+            public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+                if (request.uri().toString().matches(".*/nodes\\?.*watch=true.*")
+                        && nodeWatches.incrementAndGet() == 1) {
+                    builder.uri(URI.create("http://127.0.0.1:" + busy.getAddress().getPort() + "/"));
+                }
+            }
+        };
+
+        try (var connection = Connection.to(client.getConfiguration())
+                .withHttpClientBuilderConsumer(b -> b.addOrReplaceInterceptor("reject", rejectFirst)).build()) {
+            startOperator(connection);
+
+            await("db sees db and w1");
+            assertThat(nodeWatches).hasValue(2);
+        } finally {
+            busy.stop(0);
+        }
     }
 
     /** A scheduled task that throws is never run again, and no later node loss would be detected. */
