@@ -48,6 +48,7 @@ record NodeFiles(Path dir, NodePrograms programs, String podCidr, boolean system
                 .replace("$PLUGINS", programs.network().toString()).replace("$PODS", podCidr)
                 .replace("$LEASE_SECONDS", String.valueOf(profile.leaseSeconds))
                 .replace("$STATUS_INTERVAL", profile.statusUpdateSeconds + "s")
+                .replace("$REPORT_INTERVAL", profile.statusReportSeconds + "s")
                 .replace("$SYSTEMD", String.valueOf(systemd))
                 .replace("$CGROUP_DRIVER", systemd ? "systemd" : "cgroupfs"));
     }

@@ -6,6 +6,7 @@ volumePluginDir: $DIR/volume-plugins
 resolvConf: ""
 nodeLeaseDurationSeconds: $LEASE_SECONDS
 nodeStatusUpdateFrequency: $STATUS_INTERVAL
+nodeStatusReportFrequency: $REPORT_INTERVAL
 # Nobody asks it for logs or figures.
 enableServer: false
 authentication: {anonymous: {enabled: false}, webhook: {enabled: false}}
