@@ -16,6 +16,7 @@ import io.quorate.core.record.Instance;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.Agents;
+import io.quorate.core.state.FreezeLimits;
 import io.quorate.core.state.GroupState;
 import io.quorate.core.state.NextPods;
 import io.quorate.core.state.ObservedNode;
@@ -163,7 +164,8 @@ public final class Observer {
                 readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights, workloads,
                 new SurroundingsReading(api, readiness, optional).of(group, declared, record, seen.sights.values(),
                         asked, agents.observations(declared, record), agents.now(), withAgentVolume(pods),
-                        shared(api, record, pods, optional), failingWebhook.or(forecast::refusing),
+                        new FreezeLimits(shared(api, record, pods, optional), runtimeClasses(pods)),
+                        failingWebhook.or(forecast::refusing),
                         ControlPlaneNodes.vital(api.cachedControlPlaneNodes()), forecast.nextPods(), now));
         var complete = declared.pool().isEmpty()
                 ? quorums.answered(state, group, seen.nodes)
@@ -223,6 +225,11 @@ public final class Observer {
                 : optional.orElse(() -> sharedVolumes.of(api, pods),
                         () -> pods.stream().collect(
                                 Collectors.toMap(p -> p.getMetadata().getUid(), _ -> "its volumes cannot be read")));
+    }
+
+    private static Map<String, String> runtimeClasses(List<Pod> pods) {
+        return pods.stream().filter(p -> p.getSpec().getRuntimeClassName() != null)
+                .collect(Collectors.toMap(p -> p.getMetadata().getUid(), p -> p.getSpec().getRuntimeClassName()));
     }
 
     private static Set<String> withAgentVolume(List<Pod> pods) {

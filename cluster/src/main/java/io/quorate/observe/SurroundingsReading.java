@@ -5,6 +5,7 @@ import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.AgentObservations;
+import io.quorate.core.state.FreezeLimits;
 import io.quorate.core.state.NextPods;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.PoolNodes;
@@ -41,7 +42,7 @@ final class SurroundingsReading {
 
     Surroundings of(ResourceGroup group, Declaration declared, GroupRecord record, Collection<ObservedNode> nodes,
             List<Relocation> asked, AgentObservations testimony, Duration monotonicNow, Set<String> podsWithAgentVolume,
-            Map<String, String> shared, Optional<String> refusing,
+            FreezeLimits freezeLimits, Optional<String> refusing,
             Set<String> vitalToControlPlane, NextPods nextPods, Instant now) {
         var readiness = new HashMap<String, Readiness>();
         var wrong = objects(group, readiness, record.finished());
@@ -49,7 +50,7 @@ final class SurroundingsReading {
         var competitors = optional.orElse(() -> rivals.of(declared, record, nodes, now), List::<Surroundings.Rival>of);
         return new Surroundings(readiness, Map.of(), Declarations.window(group, now), otherGroups, competitors,
                 asked.stream().map(RelocationReading::sight).toList(), testimony, monotonicNow, podsWithAgentVolume,
-                shared, wrong, refusing, vitalToControlPlane, optional.qualify(nextPods), PoolNodes.NONE);
+                freezeLimits, wrong, refusing, vitalToControlPlane, optional.qualify(nextPods), PoolNodes.NONE);
     }
 
     /**

@@ -119,6 +119,13 @@ class ObserverTest {
     }
 
     @Test
+    void the_runtime_class_of_a_stored_pod_is_observed() {
+        var uid = pod("db-0", "labels: {quorate.io/group: db}", "nodeName: w1, runtimeClassName: kata");
+
+        assertThat(observe().surroundings().freezeLimits().runtimeClasses()).isEqualTo(Map.of(uid, "kata"));
+    }
+
+    @Test
     void every_owner_is_seen_as_it_is() {
         var record = new NodeRecord("w1", "uid", NodeRecord.Recovery.UP, "boot-1", "", "", Instant.EPOCH.plusSeconds(1),
                 List.of(), List.of(), List.of());

@@ -2,6 +2,7 @@ package io.quorate.core;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.core.reason.Reason;
+import io.quorate.core.state.FreezeLimits;
 import io.quorate.core.state.NextPods;
 import io.quorate.core.state.PoolNodes;
 import io.quorate.core.state.Surroundings;
@@ -38,11 +39,14 @@ final class GivenSurroundings {
                 GivenVotes.observations(Given.texts(root.path("agents")), root.path("record").path("epoch").asLong(),
                         Given.texts(root.path("group").path("nodes"))),
                 Duration.ZERO, Given.texts(root.path("agents")).contains("awaited") ? Set.of("db-0") : Set.of(),
-                root.path("shared").propertyStream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().asText())),
+                new FreezeLimits(byPod(root.path("shared")), byPod(root.path("runtimeClasses"))),
                 Optional.ofNullable(root.get("wrong")).map(JsonNode::asText),
                 Optional.ofNullable(root.get("refusing")).map(JsonNode::asText),
                 Set.copyOf(Given.texts(root.path("controlPlane"))), nextPods(root.path("next")), PoolNodes.NONE);
+    }
+
+    private static Map<String, String> byPod(JsonNode texts) {
+        return texts.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().asText()));
     }
 
     /** {@code asks: {main: cpu 2}}, {@code unverified: [WORDS]}, {@code unreadable: [WORDS]} and {@code scheduled: [RESOURCE]}. */

@@ -200,7 +200,8 @@ final class Invariants {
         var around = state.surroundings();
         return before.mandate().filter(m -> m.pods().contains(pod)).flatMap(VotingRecord::config)
                 .filter(l -> around.testimony().lease().sealedConfig().filter(l::equals).isPresent()).isPresent()
-                && (!around.shared().containsKey(pod) && !state.declared().fencing().named()
+                && !around.freezeLimits().runtimeClasses().containsKey(pod)
+                && (!around.freezeLimits().sharedVolumes().containsKey(pod) && !state.declared().fencing().named()
                         || state.declared().accepts(Evidence.Kind.SelfFenced));
     }
 

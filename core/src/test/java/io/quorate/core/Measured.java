@@ -100,7 +100,7 @@ public enum Measured {
         return new GroupState(state.now(), state.downAfter(), state.declared(), state.shownEpoch(), state.recorded(),
                 nodes, state.pods(), state.workloads(), new Surroundings(old.objects(), old.sufficient(), old.window(),
                         others, old.rivals(), old.relocations(), old.testimony(), old.monotonicNow(),
-                        old.podsWithAgentVolume(), old.shared(), old.wrong(),
+                        old.podsWithAgentVolume(), old.freezeLimits(), old.wrong(),
                         old.refusing(), old.vitalToControlPlane(), old.nextPods(), old.pool()));
     }
 

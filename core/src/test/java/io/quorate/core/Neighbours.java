@@ -6,6 +6,7 @@ import io.quorate.core.record.NodeRecord;
 import io.quorate.core.record.Workload;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.AgentObservations;
+import io.quorate.core.state.FreezeLimits;
 import io.quorate.core.state.GroupState;
 import io.quorate.core.state.Heartbeat;
 import io.quorate.core.state.NextPods;
@@ -179,7 +180,8 @@ final class Neighbours {
                 new Recorded.Present(group.record, true), nodes,
                 group.pod.stream().toList(), Map.of("main", new Workload.Valid("StatefulSet", group.declared.name())),
                 new Surroundings(Map.of(), Map.of(), Optional.empty(), others, List.of(), group.relocations,
-                        AgentObservations.NONE, Duration.ZERO, Set.of(), Map.of(), Optional.empty(), Optional.empty(),
+                        AgentObservations.NONE, Duration.ZERO, Set.of(), FreezeLimits.NONE, Optional.empty(),
+                        Optional.empty(),
                         Set.of(),
                         NextPods.UNKNOWN, PoolNodes.NONE));
     }

@@ -57,7 +57,8 @@
 - {rule: a kubelet that was never heard has its time, file: core/owners/Situation.java, find: "n.standing(state.grace()).unseen() && !n.heartbeat().missedFirstRenewal() ||", replace: ""}
 - {rule: only what its node halts has stopped without votes, file: core/owners/Situation.java, find: "return record.guards(instance)", replace: "return record.mandate().isPresent()"}
 - {rule: only the licence that the record tells of proves anything, file: core/owners/Situation.java, find: "record.mandate().flatMap(VotingRecord::config).equals(licence) &&", replace: ""}
-- {rule: late writes to a volume that others write have to be accepted, file: core/owners/Situation.java, find: "&& !state.surroundings().shared().containsKey(instance.podUid())", replace: ""}
+- {rule: late writes to a volume that others write have to be accepted, file: core/owners/Situation.java, find: "&& !limits.sharedVolumes().containsKey(instance.podUid())", replace: ""}
+- {rule: a seal proves nothing for a pod with a RuntimeClass, file: core/owners/Situation.java, find: "&& limits.stopsProcessesOf(instance.podUid())", replace: ""}
 - {rule: who asks for a fence gets no proof by votes, file: core/owners/Situation.java, find: "!declared().fencing().named()", replace: "declared().accepts(Evidence.Kind.NodeFenced)"}
 - {rule: a group is suspended once its lease is lost, file: core/owners/Situation.java, find: "state.agents().lease().held() &&", replace: ""}
 - {rule: all owners are waited for until the settling time is over, file: core/owners/Startup.java, find: "return over.isAfter(s.state().now())", replace: "return false"}

@@ -167,3 +167,4 @@
 - {rule: a record always lists an owner, file: core/rules/Rebuild.java, find: "s.list().isEmpty()", replace: "false"}
 - {rule: no failover is promised without voters that can seal, file: core/rules/ProofRoute.java, find: "&& !s.state().agents().seal().isObstructed()", replace: ""}
 - {rule: a seal that cannot complete needs a person, file: core/rules/ProofRoute.java, find: "&& !OBSTRUCTED_SEAL.isOpen(s, instance, node)", replace: ""}
+- {rule: a pod with a RuntimeClass is not recorded as guarded, file: core/rules/VotingRecordUpdates.java, find: ".filter(s.state().surroundings().freezeLimits()::stopsProcessesOf)", replace: ""}

@@ -306,9 +306,10 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
      * nobody knows its volumes any more, the group has to say so.
      */
     public boolean guarded(Instance instance) {
-        return record.guards(instance)
+        var limits = state.surroundings().freezeLimits();
+        return record.guards(instance) && limits.stopsProcessesOf(instance.podUid())
                 && (declared().accepts(Evidence.Kind.SelfFenced) || !declared().fencing().named()
-                        && pod(instance).isPresent() && !state.surroundings().shared().containsKey(instance.podUid()));
+                        && pod(instance).isPresent() && !limits.sharedVolumes().containsKey(instance.podUid()));
     }
 
     private boolean halted(Instance instance, Optional<VotingConfig> licence) {

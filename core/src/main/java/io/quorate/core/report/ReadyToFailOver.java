@@ -19,6 +19,7 @@ import io.quorate.core.state.NextPods;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.step.Refusal;
 import io.quorate.core.voting.VotingConfig;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -118,6 +119,7 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
         var agents = s.state().agents();
         return agents.availability().complete() && s.state().surroundings().podHasAgentVolume()
                 && agents.pods().unguarded().isEmpty() && !s.record().withoutVotes()
+                && s.state().surroundings().freezeLimits().runtimeClasses().isEmpty()
                 && s.list().size() >= VotingConfig.MIN_VOTERS
                 && Lists.any(s.record().unsettled(), i -> !s.record().guards(i));
     }
@@ -150,8 +152,14 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
     /** How the agents of its nodes could prove it. */
     private static String votes(Situation s, ObservedNode node) {
         var agents = s.state().agents().availability();
+        var limits = s.state().surroundings().freezeLimits();
+        if (!limits.runtimeClasses().isEmpty()) {
+            return " The agents cannot prove the stop, because a pod has the RuntimeClass "
+                    + Collections.min(limits.runtimeClasses().values())
+                    + ", and freezing its cgroup may not stop a sandbox.";
+        }
         if (Lists.any(s.record().unsettled(), i -> s.record().guards(i) && !s.guarded(i))) {
-            return " Or add SelfFenced to spec.fencing.evidence" + s.state().surroundings().shared().values().stream()
+            return " Or add SelfFenced to spec.fencing.evidence" + limits.sharedVolumes().values().stream()
                     .sorted().findFirst()
                     .map(why -> ", if delayed writes from the old node cannot harm your data. They are possible because "
                             + why + ".")

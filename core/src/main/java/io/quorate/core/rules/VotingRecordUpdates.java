@@ -82,7 +82,7 @@ final class VotingRecordUpdates {
         var recordedPods = new HashSet<>(confirmed.map(VotingRecord::pods).orElse(Set.of()));
         recordedPods.retainAll(unsettledPods);
         var pods = new HashSet<>(recordedPods);
-        pods.addAll(reported.pods());
+        reported.pods().stream().filter(s.state().surroundings().freezeLimits()::stopsProcessesOf).forEach(pods::add);
         record.unsettled(i -> record.rightful(i) && needsAdmission(s, i)).forEach(i -> pods.add(i.podUid()));
         pods.retainAll(unsettledPods);
         var previousConfigs = confirmed.filter(_ -> !reported.pods().containsAll(recordedPods))
@@ -95,11 +95,12 @@ final class VotingRecordUpdates {
                 : record.under(new VotingRecord(reported.epoch(), reported.config(), pods, previousConfigs));
     }
 
-    /** Returns whether the pod has never been bound, and cannot start before the agent has admitted it. */
+    /** Returns whether the pod has never been bound, can be frozen, and cannot start before the agent has admitted it. */
     private static boolean needsAdmission(Situation s, Instance instance) {
         var agents = s.state().agents();
         return s.pod(instance).filter(pod -> pod.gate() && !pod.deleted()).isPresent()
                 && s.state().surroundings().podsWithAgentVolume().contains(instance.podUid())
+                && s.state().surroundings().freezeLimits().stopsProcessesOf(instance.podUid())
                 && !agents.pods().unguarded().contains(instance.podUid());
     }
 

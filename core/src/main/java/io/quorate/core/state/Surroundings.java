@@ -22,19 +22,19 @@ import java.util.Set;
  * @param testimony what the agents of its nodes say
  * @param monotonicNow the time at which {@code testimony} was read, from {@link Agents#now}
  * @param podsWithAgentVolume the UIDs of the group's pods that mount the agent's CSI volume
- * @param shared by pod UID: which of its volumes two nodes can write, and why
  * @param wrong an expression that cannot be evaluated: its field, why, and the remedy
  * @param refusing what takes no new pod at the moment, whoever makes it, in its own words
  * @param vitalToControlPlane the nodes whose loss would take the API server down
  */
 public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Readiness> sufficient,
         Optional<CalendarWindow> window, Map<String, Other> others, List<Rival> rivals, List<Relocation> relocations,
-        AgentObservations testimony, Duration monotonicNow, Set<String> podsWithAgentVolume, Map<String, String> shared,
+        AgentObservations testimony, Duration monotonicNow, Set<String> podsWithAgentVolume, FreezeLimits freezeLimits,
         Optional<String> wrong, Optional<String> refusing,
         Set<String> vitalToControlPlane, NextPods nextPods, PoolNodes pool) {
 
     public static final Surroundings NONE = new Surroundings(Map.of(), Map.of(), Optional.empty(), Map.of(), List.of(),
-            List.of(), AgentObservations.NONE, Duration.ZERO, Set.of(), Map.of(), Optional.empty(), Optional.empty(),
+            List.of(), AgentObservations.NONE, Duration.ZERO, Set.of(), FreezeLimits.NONE, Optional.empty(),
+            Optional.empty(),
             Set.of(), NextPods.UNKNOWN, PoolNodes.NONE);
 
     /**
@@ -110,7 +110,6 @@ public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Read
         others = Collections.unmodifiableMap(new HashMap<>(others));
         rivals = List.copyOf(rivals);
         relocations = List.copyOf(relocations);
-        shared = Map.copyOf(shared);
         vitalToControlPlane = Set.copyOf(vitalToControlPlane);
     }
 
@@ -123,21 +122,22 @@ public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Read
     /** With the answers to what the quorum by expression asks; a question that could not be answered is left out of the table. */
     public Surroundings answering(Map<Set<String>, Readiness> verdicts, Optional<String> problem) {
         return new Surroundings(objects, verdicts, window, others, rivals, relocations, testimony, monotonicNow,
-                podsWithAgentVolume, shared, problem.or(() -> wrong), refusing, vitalToControlPlane, nextPods, pool);
+                podsWithAgentVolume, freezeLimits, problem.or(() -> wrong), refusing, vitalToControlPlane, nextPods,
+                pool);
     }
 
     public Surroundings withPool(PoolNodes next) {
         return new Surroundings(objects, sufficient, window, others, rivals, relocations, testimony, monotonicNow,
-                podsWithAgentVolume, shared, wrong, refusing, vitalToControlPlane, nextPods, next);
+                podsWithAgentVolume, freezeLimits, wrong, refusing, vitalToControlPlane, nextPods, next);
     }
 
     public Surroundings withOthers(Map<String, Other> next) {
         return new Surroundings(objects, sufficient, window, next, rivals, relocations, testimony, monotonicNow,
-                podsWithAgentVolume, shared, wrong, refusing, vitalToControlPlane, nextPods, pool);
+                podsWithAgentVolume, freezeLimits, wrong, refusing, vitalToControlPlane, nextPods, pool);
     }
 
     public Surroundings withTestimony(AgentObservations next) {
         return new Surroundings(objects, sufficient, window, others, rivals, relocations, next, monotonicNow,
-                podsWithAgentVolume, shared, wrong, refusing, vitalToControlPlane, nextPods, pool);
+                podsWithAgentVolume, freezeLimits, wrong, refusing, vitalToControlPlane, nextPods, pool);
     }
 }
