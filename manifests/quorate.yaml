@@ -2116,6 +2116,9 @@ rules:
 - apiGroups: [storage.k8s.io]
   resources: [volumeattachments]
   verbs: [get, delete]
+- apiGroups: [""]
+  resources: [nodes/status] # the policy quorate-operator-nodes limits this
+  verbs: [patch]
 
 ---
 # Source: quorate/templates/rbac.yaml
@@ -2910,7 +2913,7 @@ spec:
         - name: QUORATE_FENCE_SHARE
           value: "30"
         - name: QUORATE_EXCLUSIVE_DRIVERS
-          value: "ebs.csi.aws.com,pd.csi.storage.gke.io,disk.csi.azure.com,cinder.csi.openstack.org,csi.hetzner.cloud,dobs.csi.digitalocean.com,csi.vsphere.vmware.com"
+          value: "ebs.csi.aws.com,ebs.csi.eks.amazonaws.com,pd.csi.storage.gke.io,disk.csi.azure.com,cinder.csi.openstack.org,csi.hetzner.cloud,dobs.csi.digitalocean.com,csi.vsphere.vmware.com"
         - name: QUORATE_MASS_SILENCE_DELAY
           value: "60s"
         - name: QUORATE_LOG_FORMAT
@@ -3496,6 +3499,47 @@ spec:
     message: >-
       spec.template: a fencing Job with access to the host or with its own service account must equal its PodTemplate; if the
       namespace has several PodTemplates, add the name of this one to the chart value fencing.podTemplates
+
+---
+# Source: quorate/templates/admission-nodes.yaml
+# The operator may patch the status of Nodes, to release the volumes of a self-fenced pod. RBAC cannot limit that to one field.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: quorate-operator-nodes
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.3.0
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [""]
+      apiVersions: [v1]
+      operations: [UPDATE]
+      resources: [nodes/status]
+  matchConditions:
+  - name: the-operator
+    expression: request.userInfo.username == 'system:serviceaccount:quorate-system:quorate'
+  validations:
+  - expression: object.status.?volumesInUse.orValue([]).all(v, v in oldObject.status.?volumesInUse.orValue([]))
+    reason: Forbidden
+    message: "status.volumesInUse: the Quorate operator may only remove entries"
+  # Iterating over the fields also covers those that later versions of Kubernetes add.
+  - expression: >-
+      [dyn(object.metadata), dyn(oldObject.metadata)].all(fields, fields.all(f, f == 'managedFields'
+      || (f in dyn(object.metadata) && f in dyn(oldObject.metadata) && dyn(object.metadata)[f] == dyn(oldObject.metadata)[f])))
+    reason: Forbidden
+    message: "metadata: the Quorate operator may change only status.volumesInUse of a Node"
+  # Iterating over the fields also covers those that later versions of Kubernetes add.
+  - expression: >-
+      [dyn(object.status), dyn(oldObject.status)].all(fields, fields.all(f, f == 'volumesInUse'
+      || (f in dyn(object.status) && f in dyn(oldObject.status) && dyn(object.status)[f] == dyn(oldObject.status)[f])))
+    reason: Forbidden
+    message: "status: the Quorate operator may change only status.volumesInUse of a Node"
 
 ---
 # Source: quorate/templates/admission-operator.yaml
@@ -4127,6 +4171,22 @@ spec:
   matchResources:
     objectSelector:
       matchLabels: {app.kubernetes.io/managed-by: quorate}
+
+---
+# Source: quorate/templates/admission-nodes.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: quorate-operator-nodes
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.3.0
+spec:
+  policyName: quorate-operator-nodes
+  validationActions: [Deny]
 
 ---
 # Source: quorate/templates/admission-operator.yaml

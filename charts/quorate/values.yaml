@@ -50,9 +50,10 @@ fencing:
   outOfService: false
   # The CSI drivers whose storage rejects a node's writes once a volume is detached from that node. A group with a volume of any
   # other driver fails over by votes only if its spec.fencing.evidence names SelfFenced. A wrong entry can corrupt data: read
-  # "Volumes" in docs/agents.md before you add one. Your list replaces this one.
+  # docs/storage.md before you add one. Your list replaces this one.
   exclusiveDrivers:
   - ebs.csi.aws.com
+  - ebs.csi.eks.amazonaws.com
   - pd.csi.storage.gke.io
   - disk.csi.azure.com
   - cinder.csi.openstack.org

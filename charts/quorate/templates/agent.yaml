@@ -238,6 +238,9 @@ rules:
 - apiGroups: [storage.k8s.io]
   resources: [volumeattachments]
   verbs: [get, delete]
+- apiGroups: [""]
+  resources: [nodes/status] # the policy quorate-operator-nodes limits this
+  verbs: [patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -63,6 +64,12 @@ public interface Api extends ApiReader {
 
     /** Deletes a VolumeAttachment, which detaches the volume from its node. Does nothing if it is already deleted. */
     void deleteVolumeAttachment(String name);
+
+    /** Reads a Node's {@code status.volumesInUse} live, because cached Nodes lack it. Empty if the Node is missing. */
+    List<String> volumesInUse(String node);
+
+    /** Replaces that list, and fails if it is not the expected one. */
+    void replaceVolumesInUse(String node, List<String> expected, List<String> next);
 
     /** Annotates a StatefulSet or Deployment, which makes its controller reconcile it immediately. */
     void annotate(String kind, String namespace, String name, String annotation, String value);

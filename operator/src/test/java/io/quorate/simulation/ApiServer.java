@@ -208,6 +208,16 @@ final class ApiServer implements Api, FencingApi {
     }
 
     @Override
+    public List<String> volumesInUse(String node) {
+        throw new UnsupportedOperationException("no pod here has a volume");
+    }
+
+    @Override
+    public void replaceVolumesInUse(String node, List<String> expected, List<String> next) {
+        throw new UnsupportedOperationException("no pod here has a volume");
+    }
+
+    @Override
     public void deleteVolumeAttachment(String name) {
         throw new UnsupportedOperationException("no pod here has a volume");
     }

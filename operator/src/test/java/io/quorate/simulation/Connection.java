@@ -243,6 +243,16 @@ final class Connection implements Api, FencingApi {
     }
 
     @Override
+    public List<String> volumesInUse(String node) {
+        return read("volumesInUse", () -> server.volumesInUse(node));
+    }
+
+    @Override
+    public void replaceVolumesInUse(String node, List<String> expected, List<String> next) {
+        write("status of " + node, () -> server.replaceVolumesInUse(node, expected, next));
+    }
+
+    @Override
     public void deleteVolumeAttachment(String name) { write(name, () -> server.deleteVolumeAttachment(name)); }
 
     @Override

@@ -1,11 +1,12 @@
 package io.quorate.observe.workload;
 
-import io.fabric8.kubernetes.api.model.PersistentVolumeSpec;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.quorate.port.ApiReader;
 import io.quorate.port.objects.AgentCsiDriver;
 import io.quorate.port.objects.Attachments;
+import io.quorate.port.objects.CsiVolume;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +23,10 @@ import java.util.Set;
 public record SharedVolumes(Set<String> exclusiveDrivers) {
 
     /** Uses the default of the chart value {@code fencing.exclusiveDrivers}: block devices that a hypervisor attaches to a machine. */
-    public static final SharedVolumes DEFAULT = new SharedVolumes(Set.of("ebs.csi.aws.com", "pd.csi.storage.gke.io",
-            "disk.csi.azure.com", "cinder.csi.openstack.org", "csi.hetzner.cloud", "dobs.csi.digitalocean.com",
-            "csi.vsphere.vmware.com"));
+    public static final SharedVolumes DEFAULT = new SharedVolumes(
+            Set.of("ebs.csi.aws.com", "ebs.csi.eks.amazonaws.com", "pd.csi.storage.gke.io",
+                    "disk.csi.azure.com", "cinder.csi.openstack.org", "csi.hetzner.cloud", "dobs.csi.digitalocean.com",
+                    "csi.vsphere.vmware.com"));
 
     private static final String READ_WRITE_MANY = "ReadWriteMany";
 
@@ -53,26 +55,27 @@ public record SharedVolumes(Set<String> exclusiveDrivers) {
         }
         return api.persistentVolumeClaim(pod.getMetadata().getNamespace(), claim.getClaimName())
                 .map(c -> c.getSpec().getVolumeName()).flatMap(api::persistentVolume)
-                .map(v -> whyShared(api, pod, v.getSpec()))
+                .map(v -> whyShared(api, pod, v))
                 .orElse(Optional.of("has no bound PersistentVolume"));
     }
 
-    private Optional<String> whyShared(ApiReader api, Pod pod, PersistentVolumeSpec volume) {
+    private Optional<String> whyShared(ApiReader api, Pod pod, PersistentVolume claimed) {
+        var volume = claimed.getSpec();
         if (volume.getHostPath() != null || volume.getLocal() != null) {
             return Optional.empty();
         }
         if (volume.getAccessModes().contains(READ_WRITE_MANY)) {
             return Optional.of("has the access mode " + READ_WRITE_MANY);
         }
-        var csi = volume.getCsi();
-        if (csi == null) {
+        var csi = CsiVolume.of(claimed);
+        if (csi.isEmpty()) {
             return Optional.of("is not a CSI volume, so Quorate cannot detach it");
         }
-        if (!exclusiveDrivers.contains(csi.getDriver())) {
-            return Optional.of("uses the CSI driver " + csi.getDriver()
+        if (!exclusiveDrivers.contains(csi.get().driver())) {
+            return Optional.of("uses the CSI driver " + csi.get().driver()
                     + ", which the chart value fencing.exclusiveDrivers does not list");
         }
-        return Attachments.isDetachable(api, pod, csi)
+        return Attachments.isDetachable(api, pod, csi.get())
                 ? Optional.empty()
                 : Optional.of("has no VolumeAttachment that its driver would detach");
     }

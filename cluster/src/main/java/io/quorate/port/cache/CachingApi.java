@@ -9,6 +9,7 @@ import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.port.Api;
 import io.quorate.port.ApiException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -98,6 +99,16 @@ public final class CachingApi extends CachingReader implements Api {
     public void annotate(String kind, String namespace, String name, String annotation, String value) {
         write(() -> live.annotate(kind, namespace, name, annotation, value));
         cache.beginLive();
+    }
+
+    @Override
+    public List<String> volumesInUse(String node) {
+        return live.volumesInUse(node);
+    }
+
+    @Override
+    public void replaceVolumesInUse(String node, List<String> expected, List<String> next) {
+        live.replaceVolumesInUse(node, expected, next);
     }
 
     @Override

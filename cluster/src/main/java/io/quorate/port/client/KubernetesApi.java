@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -157,6 +158,21 @@ public final class KubernetesApi implements Api, FencingApi, AdmissionApi, Secre
     public void annotateCsiDriver(String name, String annotation, String value) {
         call(() -> client.storage().v1().csiDrivers().withName(name).patch(PatchContext.of(PatchType.JSON_MERGE),
                 annotation(annotation, value)));
+    }
+
+    @Override
+    public List<String> volumesInUse(String node) {
+        return call(() -> Optional.ofNullable(client.nodes().withName(node).get()).map(Node::getStatus)
+                .map(NodeStatus::getVolumesInUse).orElse(List.of()));
+    }
+
+    @Override
+    public void replaceVolumesInUse(String node, List<String> expected, List<String> next) {
+        var path = "/status/volumesInUse";
+        var patch = client.getKubernetesSerialization()
+                .asJson(List.of(Map.of("op", "test", "path", path, "value", expected),
+                        Map.of("op", "replace", "path", path, "value", next)));
+        call(() -> patches.send("api/v1/nodes/" + node + "/status", patch, Node.class));
     }
 
     @Override

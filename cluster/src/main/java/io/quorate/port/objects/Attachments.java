@@ -1,20 +1,14 @@
 package io.quorate.port.objects;
 
-import io.fabric8.kubernetes.api.model.CSIPersistentVolumeSource;
-import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.port.Api;
 import io.quorate.port.ApiReader;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,8 +33,8 @@ public final class Attachments {
      * Returns whether deleting the VolumeAttachment makes the driver detach the volume from the pod's node. Whether the storage then
      * rejects that node's writes depends on the driver.
      */
-    public static boolean isDetachable(ApiReader api, Pod pod, CSIPersistentVolumeSource volume) {
-        return api.volumeAttachment(name(volume, pod.getSpec().getNodeName()))
+    public static boolean isDetachable(ApiReader api, Pod pod, CsiVolume volume) {
+        return api.volumeAttachment(volume.attachmentName(pod.getSpec().getNodeName()))
                 .filter(a -> a.getMetadata().getFinalizers().stream()
                         .anyMatch(f -> f.startsWith(ATTACHER_FINALIZER_PREFIX)))
                 .isPresent();
@@ -59,10 +53,13 @@ public final class Attachments {
             return;
         }
         claims.removeAll(claimsOfOtherPods(api, pod));
-        ClaimedVolumes
+        var volumes = ClaimedVolumes
                 .volumes(api, ClaimedVolumes.claims(api, pod).filter(c -> claims.contains(c.getMetadata().getName())))
-                .map(PersistentVolume::getSpec).filter(v -> v.getCsi() != null && !v.getAccessModes().equals(READ_ONLY))
-                .map(v -> name(v.getCsi(), pod.getSpec().getNodeName())).forEach(api::deleteVolumeAttachment);
+                .filter(v -> !v.getSpec().getAccessModes().equals(READ_ONLY)).flatMap(v -> CsiVolume.of(v).stream())
+                .toList();
+        var node = pod.getSpec().getNodeName();
+        volumes.forEach(volume -> api.deleteVolumeAttachment(volume.attachmentName(node)));
+        VolumesInUse.release(api, node, volumes);
     }
 
     /**
@@ -72,9 +69,10 @@ public final class Attachments {
      */
     public static Optional<String> blocking(ApiReader api, Pod pod, Collection<String> nodes) {
         var others = nodes.stream().filter(node -> !node.equals(pod.getSpec().getNodeName())).toList();
-        return ClaimedVolumes.volumes(api, ClaimedVolumes.claims(api, pod)).map(PersistentVolume::getSpec)
-                .filter(v -> v.getCsi() != null && Collections.disjoint(v.getAccessModes(), MULTI_ATTACH))
-                .flatMap(v -> others.stream().flatMap(node -> api.volumeAttachment(name(v.getCsi(), node)).stream()))
+        return ClaimedVolumes.volumes(api, ClaimedVolumes.claims(api, pod))
+                .filter(v -> Collections.disjoint(v.getSpec().getAccessModes(), MULTI_ATTACH))
+                .flatMap(v -> CsiVolume.of(v).stream())
+                .flatMap(v -> others.stream().flatMap(node -> api.volumeAttachment(v.attachmentName(node)).stream()))
                 .findFirst().map(Attachments::describe);
     }
 
@@ -96,26 +94,15 @@ public final class Attachments {
                 .flatMap(ClaimedVolumes::names).toList();
     }
 
-    /** A pod that has the group's label but no agent volume is never frozen, so it counts as another pod. */
+    /** A pod of the group may not be frozen if it has a RuntimeClass or no agent volume, so it counts as another pod. */
     private static boolean inSameGroup(Pod other, Pod pod) {
         var group = pod.getMetadata().getLabels().get(Names.GROUP_LABEL);
         return group != null && group.equals(other.getMetadata().getLabels().get(Names.GROUP_LABEL))
-                && AgentCsiDriver.hasAgentVolume(other);
+                && AgentCsiDriver.hasAgentVolume(other) && other.getSpec().getRuntimeClassName() == null;
     }
 
     private static boolean hasTerminated(Pod pod) {
         return Optional.ofNullable(pod.getStatus()).map(PodStatus::getPhase).filter(TERMINAL_PHASES::contains)
                 .isPresent();
-    }
-
-    /** Computes the VolumeAttachment's name in the same way as kube-controller-manager. */
-    private static String name(CSIPersistentVolumeSource volume, String node) {
-        try {
-            var identity = volume.getVolumeHandle() + volume.getDriver() + node;
-            return "csi-" + HexFormat.of().formatHex(
-                    MessageDigest.getInstance("SHA-256").digest(identity.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -10,6 +10,7 @@ import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.port.Api;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -75,6 +76,16 @@ interface ReadOnlyApi extends Api {
     @Override
     default Optional<Pod> deletePod(String namespace, String name, String uid, String resourceVersion,
             OptionalLong graceSeconds) {
+        throw readOnly();
+    }
+
+    @Override
+    default List<String> volumesInUse(String node) {
+        throw readOnly();
+    }
+
+    @Override
+    default void replaceVolumesInUse(String node, List<String> expected, List<String> next) {
         throw readOnly();
     }
 

@@ -78,6 +78,18 @@ class SharedVolumesTest {
                 "volume data uses the CSI driver disk.example.com, which the chart value fencing.exclusiveDrivers does not list");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            awsElasticBlockStore: {volumeID: "aws://us-east-1a/vol-1"}    | csi-6d1564c850273081da178679b04a8a1306c64f345d3a4ba183557891477e8c7b
+            csi: {driver: ebs.csi.eks.amazonaws.com, volumeHandle: vol-1} | csi-e2daafa4b2a45e68f111b75f444204d128d93708cafd62015f6590e040439030
+            """)
+    void the_disks_of_eks_are_exclusive_by_default(String source, String attachment) {
+        createClaim("ReadWriteOnce", source);
+        createAttachment(attachment, "external-attacher/ebs");
+
+        assertThat(shared(SharedVolumes.DEFAULT, "persistentVolumeClaim: {claimName: data}")).isEmpty();
+    }
+
     private void createClaim(String mode, String source) {
         createAttachment("csi-964e509f1603063fd701b90fb34bdff3ceba797077c1304e588bb18f8dc5ac69",
                 "external-attacher/disk-example-com");

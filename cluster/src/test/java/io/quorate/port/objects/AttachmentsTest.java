@@ -2,15 +2,18 @@ package io.quorate.port.objects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
+import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.quorate.fixture.Manifests;
 import io.quorate.port.client.KubernetesApi;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,6 +22,7 @@ class AttachmentsTest {
 
     private static final String ATTACHMENT = "csi-946f65a7aa0610bfef786ad60b554921d71acb7d0a44fd44bf941d260ee3deda";
 
+    KubernetesMockServer server;
     KubernetesClient client;
 
     /** The columns describe the volume and a second pod. */
@@ -54,6 +58,32 @@ class AttachmentsTest {
 
         assertThat(reason.stream()).hasSize(blocks ? 1 : 0).allSatisfy(message -> assertThat(message)
                 .contains("PersistentVolume disk is still attached to node w1", ATTACHMENT, "out-of-service"));
+    }
+
+    @Test
+    void a_volume_stays_attached_for_a_pod_of_the_group_that_has_a_runtime_class() {
+        createVolumeAttachedToW1("ReadWriteOnce");
+        var sandboxed = createPod("second", "db", "w1", "data", "Running");
+        sandboxed.getSpec().setRuntimeClassName("kata");
+        client.resource(sandboxed).update();
+
+        Attachments.detachAll(new KubernetesApi(client, "quorate-system"),
+                createPod("db-0", "db", "w1", "data", "Running"));
+
+        assertThat(client.storage().v1().volumeAttachments().list().getItems()).hasSize(1);
+    }
+
+    /** The mock rejects the patch, because it does not store this Node. */
+    @Test
+    void a_node_status_that_cannot_be_patched_does_not_prevent_the_detach() {
+        createVolumeAttachedToW1("ReadWriteOnce");
+        server.expect().get().withPath("/api/v1/nodes/w1").andReturn(200, new NodeBuilder().withNewStatus()
+                .withVolumesInUse("kubernetes.io/csi/disk.example.com^vol-1").endStatus().build()).always();
+
+        Attachments.detachAll(new KubernetesApi(client, "quorate-system"),
+                createPod("db-0", "db", "w1", "data", "Running"));
+
+        assertThat(client.storage().v1().volumeAttachments().list().getItems()).isEmpty();
     }
 
     private void createVolumeAttachedToW1(String mode) {
