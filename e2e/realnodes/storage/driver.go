@@ -3,8 +3,9 @@ package main
 import (
 	"context"
 	"errors"
-	"net"
+
 	"os"
+	"path/filepath"
 	"syscall"
 
 	"github.com/container-storage-interface/spec/lib/go/csi"
@@ -12,28 +13,22 @@ import (
 	registration "k8s.io/kubelet/pkg/apis/pluginregistration/v1"
 )
 
-// driver is a CSI node plugin whose only volume is a directory that all nodes share.
+// driver is a CSI node plugin for one disk. Only one pod per node may use the disk at a time.
 type driver struct {
 	csi.UnimplementedNodeServer
 	registration.UnimplementedRegistrationServer
-	name, node, disk string
+	name string
+	disk disk
 }
 
 func (d driver) socket() string { return "/var/lib/kubelet/plugins_registry/" + d.name + ".sock" }
 
 // serve answers the kubelet's registration and CSI calls on one socket.
-func serve(d driver) error {
-	if err := os.RemoveAll(d.socket()); err != nil {
-		return err
-	}
-	listener, err := net.Listen("unix", d.socket())
-	if err != nil {
-		return err
-	}
+func (d driver) serve() error {
 	server := grpc.NewServer()
 	csi.RegisterNodeServer(server, d)
 	registration.RegisterRegistrationServer(server, d)
-	return server.Serve(listener)
+	return listen(server, d.socket())
 }
 
 func (d driver) GetInfo(context.Context, *registration.InfoRequest) (*registration.PluginInfo, error) {
@@ -46,7 +41,7 @@ func (driver) NotifyRegistrationStatus(context.Context, *registration.Registrati
 }
 
 func (d driver) NodeGetInfo(context.Context, *csi.NodeGetInfoRequest) (*csi.NodeGetInfoResponse, error) {
-	return &csi.NodeGetInfoResponse{NodeId: d.node}, nil
+	return &csi.NodeGetInfoResponse{NodeId: d.disk.node}, nil
 }
 
 func (driver) NodeGetCapabilities(context.Context, *csi.NodeGetCapabilitiesRequest) (*csi.NodeGetCapabilitiesResponse, error) {
@@ -54,17 +49,22 @@ func (driver) NodeGetCapabilities(context.Context, *csi.NodeGetCapabilitiesReque
 }
 
 func (d driver) NodePublishVolume(_ context.Context, request *csi.NodePublishVolumeRequest) (*csi.NodePublishVolumeResponse, error) {
-	if err := unmount(request.TargetPath); err != nil {
-		return nil, err
+	if isMountPoint(request.TargetPath) {
+		return &csi.NodePublishVolumeResponse{}, nil
 	}
 	if err := os.MkdirAll(request.TargetPath, 0o755); err != nil {
 		return nil, err
 	}
-	return &csi.NodePublishVolumeResponse{}, syscall.Mount(d.disk, request.TargetPath, "", syscall.MS_BIND, "")
+	return &csi.NodePublishVolumeResponse{}, d.disk.mount(request.TargetPath)
 }
 
 func (driver) NodeUnpublishVolume(_ context.Context, request *csi.NodeUnpublishVolumeRequest) (*csi.NodeUnpublishVolumeResponse, error) {
 	return &csi.NodeUnpublishVolumeResponse{}, unmount(request.TargetPath)
+}
+
+func isMountPoint(path string) bool {
+	var self, parent syscall.Stat_t
+	return syscall.Stat(path, &self) == nil && syscall.Stat(filepath.Dir(path), &parent) == nil && self.Dev != parent.Dev
 }
 
 // unmount removes a mount point, if it exists.

@@ -1,23 +1,47 @@
-// The storage side of the tests on real nodes: the node plugin of a CSI driver, and a client that floods a CSI socket.
+// The storage side of the tests on real nodes: a CSI driver for one disk image, and a client that floods a CSI socket.
 package main
 
 import (
+	"errors"
 	"fmt"
+	"net"
 	"os"
+
+	"google.golang.org/grpc"
 )
+
+const usage = `usage: storage node DRIVER IMAGE NODE
+       storage controller DRIVER IMAGE exclusive|shared SOCKET
+       storage disconnect IMAGE NODE
+       storage flood SOCKET`
 
 func main() {
 	var err error
-	switch {
-	case len(os.Args) == 5 && os.Args[1] == "serve":
-		err = serve(driver{name: os.Args[2], node: os.Args[3], disk: os.Args[4]})
-	case len(os.Args) == 3 && os.Args[1] == "flood":
-		flood(os.Args[2])
+	switch args := os.Args[1:]; {
+	case len(args) == 4 && args[0] == "node":
+		err = driver{name: args[1], disk: disk{args[2], args[3]}}.serve()
+	case len(args) == 5 && args[0] == "controller":
+		err = controller{name: args[1], image: args[2], exclusive: args[3] == "exclusive"}.serve(args[4])
+	case len(args) == 3 && args[0] == "disconnect":
+		err = disk{args[1], args[2]}.disconnect()
+	case len(args) == 2 && args[0] == "flood":
+		flood(args[1])
 	default:
-		err = fmt.Errorf("usage: storage serve DRIVER NODE DIRECTORY | storage flood SOCKET")
+		err = errors.New(usage)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
+}
+
+func listen(server *grpc.Server, socket string) error {
+	if err := os.RemoveAll(socket); err != nil {
+		return err
+	}
+	listener, err := net.Listen("unix", socket)
+	if err != nil {
+		return err
+	}
+	return server.Serve(listener)
 }

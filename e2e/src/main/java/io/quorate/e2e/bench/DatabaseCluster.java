@@ -14,6 +14,7 @@ import io.quorate.e2e.realnode.OperatorImage;
 import io.quorate.e2e.realnode.RealNode;
 import io.quorate.e2e.stacked.OperatorConnections;
 import io.quorate.e2e.stacked.StackedControlPlane;
+import io.quorate.e2e.storage.TestDisk;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,6 +48,7 @@ public final class DatabaseCluster implements AutoCloseable {
     private NodePrograms programs;
     private Optional<StackedControlPlane> stacked = Optional.empty();
     private Optional<PlainSystem> plainStatefulSet = Optional.empty();
+    private Optional<TestDisk> disk = Optional.empty();
     private final Path chart;
 
     /** Throws {@link Unmet} if this machine lacks a prerequisite. */
@@ -54,6 +56,9 @@ public final class DatabaseCluster implements AutoCloseable {
         NodePrograms.check();
         if (layout == Layout.STACKED) {
             StackedControlPlane.check();
+        }
+        if (layout.hasDisk()) {
+            TestDisk.prepare();
         }
         var _ = Postgres.programs();
         if (Command.onPath("nft").isEmpty()) {
@@ -83,7 +88,7 @@ public final class DatabaseCluster implements AutoCloseable {
                 ? StackedControlPlane.prepare(dir, options, network)
                 : ControlPlane.start(dir, options);
         var nodes = IntStream.rangeClosed(1, NODES.size())
-                .mapToObj(i -> new RealNode(plane, network, programs, i, NodeProfile.PRODUCTION)).toList();
+                .mapToObj(i -> new RealNode(plane, network, programs, i, layout.profile())).toList();
         nodes.forEach(node -> cleanup.push(node::close));
         owners = nodes.subList(0, nodes.size() - 1);
         if (layout == Layout.STACKED) {
@@ -103,13 +108,18 @@ public final class DatabaseCluster implements AutoCloseable {
         plane.helm("install", "quorate", chart.toString(), "--namespace", INSTALLED, "--create-namespace", "--wait",
                 "--set",
                 "operator.image.repository=" + OperatorImage.REPOSITORY, "--set-string",
-                "operator.image.tag=" + OperatorImage.TAG);
+                "operator.image.tag=" + OperatorImage.TAG, "--set",
+                "fencing.exclusiveDrivers={" + TestDisk.DRIVER + "}");
         ClusterWait.until("new pods get the agent's volume",
                 () -> plane.kubectl("get", "csidriver", "quorate.io", "-o", "yaml").contains("agents: heard"));
         groups = new Groups(plane.client(), Postgres.NAMESPACE);
         clientNode = nodes.getLast();
         Postgres.loadImage(plane, programs, owners);
-        database = Postgres.inGroup(plane);
+        if (layout.hasDisk()) {
+            disk = Optional.of(new TestDisk(plane, owners, TestDisk.Mode.EXCLUSIVE));
+            cleanup.push(disk.get()::close);
+        }
+        database = Postgres.inGroup(plane, disk);
         postgres = new PostgresClient(clientNode, database.data(), database.host());
     }
 
@@ -209,6 +219,20 @@ public final class DatabaseCluster implements AutoCloseable {
         plane.kubectl("-n", INSTALLED, "rollout", "status", "deployment/quorate",
                 "--timeout=" + ClusterWait.TIMEOUT.toSeconds() + "s");
         postgres.awaitCommitAfter(Instant.now());
+    }
+
+    /** Returns what fsck finds on the disk, if there is one. The database restarts for that, and then reads its rows from the disk. */
+    Optional<String> checkDisk() {
+        return disk.flatMap(attached -> {
+            attached.awaitMounts(1);
+            var workload = plane.client().apps().statefulSets().inNamespace(Postgres.NAMESPACE)
+                    .withName(Postgres.GROUP);
+            workload.scale(0);
+            var corruption = attached.corruption();
+            workload.scale(1);
+            awaitHealthy();
+            return corruption;
+        });
     }
 
     String instanceUid() { return groups.pods(Postgres.GROUP).getFirst().getMetadata().getUid(); }

@@ -23,12 +23,13 @@ public sealed interface FailureSchedule {
     /** The stream is lazy, so that it can end after a time. */
     Stream<Round> rounds();
 
-    /** Parses the arguments {@code base=RUNS}, {@code outage=LAYOUT,RUNS[,FAILURE...]} and {@code soak=LAYOUT,MINUTES} of the script. */
+    /** Parses the arguments {@code base=RUNS[,cut]}, {@code outage=LAYOUT,RUNS[,FAILURE...]} and {@code soak=LAYOUT,MINUTES} of the script. */
     static List<FailureSchedule> parse(List<String> arguments) {
         return arguments.stream().map(a -> List.of(a.toUpperCase(Locale.ROOT).replace('-', '_').split("[=,]")))
                 .<FailureSchedule>flatMap(words -> switch (words.getFirst()) {
                     case "BASE" -> Stream.of(
-                            new Repeated(Layout.EXTERNAL, Integer.parseInt(words.get(1)), List.of(new BaseFailure())));
+                            new Repeated(Layout.EXTERNAL, Integer.parseInt(words.get(1)),
+                                    words.contains("CUT") ? NodeLoss.BASE : List.of(NodeLoss.BASE.getFirst())));
                     case "OUTAGE" -> {
                         var layout = Layout.valueOf(words.get(1));
                         var selected = layout.scenarios().stream().filter(s -> words.contains(s.name())).toList();

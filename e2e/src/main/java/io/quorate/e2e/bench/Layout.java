@@ -1,23 +1,38 @@
 package io.quorate.e2e.bench;
 
+import io.quorate.e2e.realnode.NodeProfile;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Where the control plane of a {@link DatabaseCluster} runs. */
+/** Where a {@link DatabaseCluster} has its control plane and its data. */
 public enum Layout {
-    /** Outside the nodes. */
+
+    /** The control plane is outside the nodes, and the data is in a directory that they share. */
     EXTERNAL,
-    /** On each of the group's three nodes. */
-    STACKED;
+    /** The control plane is on each of the group's three nodes. */
+    STACKED,
+    /** The data is on a disk that is attached to one node at a time. */
+    ATTACHED,
+    /** The same, with the kubelet setting of docs/storage.md. */
+    ATTACHED_TUNED;
+
+    boolean hasDisk() { return this == ATTACHED || this == ATTACHED_TUNED; }
+
+    NodeProfile profile() { return this == ATTACHED_TUNED ? NodeProfile.TUNED : NodeProfile.PRODUCTION; }
 
     /** Returns the scenarios that the benchmark measures by default. */
     List<Scenario> measured() {
-        return this == EXTERNAL ? List.of(Failure.values()) : List.of(StackedFailure.values());
+        return switch (this) {
+            case EXTERNAL -> List.of(Failure.values());
+            case STACKED -> List.of(StackedFailure.values());
+            case ATTACHED -> NodeLoss.both(name(), "Attached disk");
+            case ATTACHED_TUNED -> NodeLoss.both(name(), "Attached disk, tuned kubelet");
+        };
     }
 
     public List<Scenario> scenarios() {
-        return this == EXTERNAL
-                ? measured()
-                : Stream.concat(measured().stream(), Stream.of(GreyFailure.values())).toList();
+        return this == STACKED
+                ? Stream.concat(measured().stream(), Stream.of(GreyFailure.values())).toList()
+                : measured();
     }
 }

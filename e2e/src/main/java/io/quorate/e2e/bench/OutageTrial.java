@@ -63,10 +63,12 @@ public final class OutageTrial {
         cluster.awaitHealthy();
         require(scenario.outcome() != Scenario.Outcome.STAYS || cluster.instanceUid().equals(pod),
                 "the instance was replaced");
+        var gap = cluster.client().longestGapSince(failedAt);
+        cluster.checkDisk().ifPresent(problems::add);
         cluster.client().lostRows().stream().findFirst()
                 .ifPresent(row -> problems.add("acknowledged rows are lost, the first is " + row));
         cluster.client().corruption().lines().forEach(line -> problems.add("pg_amcheck: " + line));
-        return new Result(failedAt, cluster.client().longestGapSince(failedAt),
+        return new Result(failedAt, gap,
                 plain.map(system -> system.client().longestGapSince(failedAt)), List.copyOf(notes),
                 List.copyOf(problems));
     }

@@ -5,6 +5,7 @@ import io.quorate.e2e.cluster.NodeNetwork;
 import io.quorate.e2e.cluster.NodePrograms;
 import io.quorate.e2e.process.Unmet;
 import io.quorate.e2e.realnode.RealNode;
+import io.quorate.e2e.storage.TestDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Debian's PostgreSQL as a workload behind a Service.
@@ -40,23 +42,28 @@ record Postgres(String namespace, PostgresData data, String host) {
     }
 
     /** Creates a StatefulSet and its group. */
-    static Postgres inGroup(ControlPlane plane) {
+    static Postgres inGroup(ControlPlane plane, Optional<TestDisk> disk) {
         plane.kubectl("create", "namespace", NAMESPACE);
         plane.kubectl("-n", NAMESPACE, "apply", "-f", Templates.write("group.yaml", plane.dir(), Map.of()).toString());
-        return deploy(plane, NAMESPACE, "StatefulSet", ", quorate.io/group: " + GROUP);
+        return deploy(plane, NAMESPACE, "StatefulSet", ", quorate.io/group: " + GROUP, disk);
     }
 
     /** Creates a workload that Quorate has nothing to do with, in a new namespace. */
     static Postgres plain(ControlPlane plane, String namespace, String kind) {
         plane.kubectl("create", "namespace", namespace);
-        return deploy(plane, namespace, kind, "");
+        return deploy(plane, namespace, kind, "", Optional.empty());
     }
 
-    private static Postgres deploy(ControlPlane plane, String namespace, String kind, String labels) {
+    private static Postgres deploy(ControlPlane plane, String namespace, String kind, String labels,
+            Optional<TestDisk> disk) {
         var data = PostgresData.create(plane.dir().resolve("data-" + namespace));
+        disk.ifPresent(d -> d.createClaim(namespace));
+        var volume = disk.isPresent()
+                ? "persistentVolumeClaim: {claimName: " + TestDisk.CLAIM + "}"
+                : "hostPath: {path: " + data.dir() + "}";
         var manifest = Templates.write("postgresql.yaml", data.dir(),
                 Map.of("IMAGE", IMAGE, "BIN", programs().toString(), "DATA",
-                        data.dir().toString(), "KIND", kind, "LABELS", labels));
+                        data.dir().toString(), "KIND", kind, "LABELS", labels, "VOLUME", volume));
         plane.kubectl("-n", namespace, "apply", "-f", manifest.toString());
         return new Postgres(namespace, data,
                 plane.client().services().inNamespace(namespace).withName(GROUP).get().getSpec().getClusterIP());

@@ -48,6 +48,7 @@ public final class RealNode implements AutoCloseable {
     private final NodeFiles files;
     private final NodeInit init;
     private final List<Runnable> bootActions = new ArrayList<>();
+    private final List<Runnable> powerOffActions = new ArrayList<>();
     private Optional<String> apiServer = Optional.empty();
     private String bootId = "";
     private ChildProcess process;
@@ -89,6 +90,11 @@ public final class RealNode implements AutoCloseable {
         bootActions.add(action);
     }
 
+    /** Runs an action during each power cut, when the node has lost its network and before its processes are killed. */
+    public void onPowerOff(Runnable action) {
+        powerOffActions.add(action);
+    }
+
     /** Makes the kubelet and kube-proxy use the API server at this address. */
     public void useApiServer(String address) {
         apiServer = Optional.of(address);
@@ -128,7 +134,7 @@ public final class RealNode implements AutoCloseable {
             load(files.image());
         }
         startKubelet();
-        if (files.profile() == NodeProfile.PRODUCTION) {
+        if (files.profile() != NodeProfile.QUICK) {
             startKubeProxy();
         }
     }
@@ -156,6 +162,7 @@ public final class RealNode implements AutoCloseable {
         if (Files.exists(Path.of("/sys/class/net", network.link(number)))) {
             linkDown();
         }
+        powerOffActions.forEach(Runnable::run);
         process.kill();
         process = null;
         NodeNetwork.node(programs, "remove", network.link(number));

@@ -16,12 +16,14 @@ spec:
         image: $IMAGE
         imagePullPolicy: Never
         command: [/data/postgres.sh]
+        env: [{name: PGDATA, value: /volume/db}]
         ports: [{name: sql, containerPort: 5432}]
         readinessProbe:
           exec: {command: [$BIN/pg_isready, -h, 127.0.0.1, -U, postgres]}
           periodSeconds: 2
         volumeMounts:
         - {name: data, mountPath: /data}
+        - {name: volume, mountPath: /volume}
         - {name: usr, mountPath: /usr, readOnly: true}
         - {name: usr, mountPath: /bin, subPath: bin, readOnly: true}
         - {name: usr, mountPath: /lib, subPath: lib, readOnly: true}
@@ -29,6 +31,7 @@ spec:
         - {name: passwd, mountPath: /etc/passwd, readOnly: true}
       volumes:
       - {name: data, hostPath: {path: $DATA}}
+      - {name: volume, $VOLUME}
       - {name: usr, hostPath: {path: /usr}}
       - {name: passwd, hostPath: {path: /etc/passwd}}
 ---

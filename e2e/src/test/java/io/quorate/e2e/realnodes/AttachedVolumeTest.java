@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
-import io.quorate.e2e.fixture.realnode.TestStorage;
+import io.quorate.e2e.fixture.realnode.Story;
+import io.quorate.e2e.storage.TestDisk;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,36 +20,76 @@ import org.junit.jupiter.api.io.TempDir;
 @Sharded
 class AttachedVolumeTest {
 
+    private static final List<String> NEW_FILES = IntStream.range(0, 50).mapToObj(i -> "new-" + i).toList();
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path dir;
 
-    /** Without the operator's help, Kubernetes would detach the volume only after six minutes. */
+    @BeforeAll
+    static void buildPrograms() {
+        TestDisk.prepare();
+    }
+
     @Test
-    void a_read_write_once_volume_follows_the_group() {
-        try (var nodes = new NodesWithAgents(dir, "volume");
-                var storage = new TestStorage(nodes.cluster);
+    void the_old_node_cannot_harm_a_disk_that_is_detached_from_it() {
+        try (var nodes = new NodesWithAgents(dir, "exclusive");
+                var disk = disk(nodes, TestDisk.Mode.EXCLUSIVE);
                 var story = nodes.next()) {
-            var before = story.beginsOnVolume(storage);
-            story.awaitVotes();
+            failOverAndReconnect(story, disk);
 
-            story.node(1).linkDown();
-            story.awaitActiveByVotes(2);
-
-            var outage = story.writes().lastOf(before).until(story.writes().firstOf(story.writes().last()));
-            System.out.printf("Without a writer during a failover with a ReadWriteOnce volume: %d s%n",
-                    outage.toSeconds());
-            assertThat(outage).isPositive().isLessThan(Duration.ofMinutes(2));
+            assertThat(disk.corruption()).isEmpty();
+            assertThat(disk.files()).containsAll(NEW_FILES);
         }
+    }
+
+    /** The control: the operator is wrongly configured to trust this driver. The two instances still never run at once. */
+    @Test
+    void freezing_alone_corrupts_a_disk_that_keeps_serving_the_old_node() {
+        try (var nodes = new NodesWithAgents(dir, "shared");
+                var disk = disk(nodes, TestDisk.Mode.SHARED);
+                var story = nodes.next()) {
+            failOverAndReconnect(story, disk);
+
+            // If the old node rewrites all the metadata of the new files, they vanish and fsck finds nothing.
+            assertThat(disk).satisfiesAnyOf(
+                    d -> assertThat(d.corruption()).get().asString().contains("still has errors"),
+                    d -> assertThat(d.files()).contains("lost+found").doesNotContainAnyElementsOf(NEW_FILES));
+        }
+    }
+
+    private static TestDisk disk(NodesWithAgents nodes, TestDisk.Mode mode) {
+        return new TestDisk(nodes.cluster.plane(), nodes.cluster.nodes(), mode);
+    }
+
+    /** The successor unmounts first, so that its cache cannot repair what the old node overwrites. */
+    private static void failOverAndReconnect(Story story, TestDisk disk) {
+        var _ = story.beginsOnDisk(disk);
+        story.awaitVotes();
+        assertThat(volumesInUseOnN1(story)).contains(TestDisk.DRIVER);
+
+        story.node(1).linkDown();
+
+        story.awaitActiveByVotes(2);
+        assertThat(volumesInUseOnN1(story)).isEmpty();
+        story.node(2).shell(
+                "cd " + TestDisk.mountPoint(story.writes().last().uid()) + " && touch " + String.join(" ", NEW_FILES));
+        story.kubectl("scale", "statefulset", "db", "--replicas=0");
+        disk.awaitMounts(1);
+        story.node(1).linkUp();
+    }
+
+    private static String volumesInUseOnN1(Story story) {
+        return story.kubectl("get", "node", "n1", "-o", "jsonpath={.status.volumesInUse}");
     }
 
     @Test
     void the_status_names_an_attachment_that_does_not_go_away() {
         try (var nodes = new NodesWithAgents(dir, "stuck");
-                var storage = new TestStorage(nodes.cluster);
+                var disk = disk(nodes, TestDisk.Mode.EXCLUSIVE);
                 var story = nodes.next()) {
-            var before = story.beginsOnVolume(storage);
+            var before = story.beginsOnDisk(disk);
             story.awaitVotes();
-            storage.setDetaching(false);
+            disk.setDetaching(false);
 
             story.node(1).linkDown();
 
@@ -54,7 +97,7 @@ class AttachedVolumeTest {
                     .kubectl("get", "resourcegroup", "db", "-o", "jsonpath={.status.resources[0].message}")
                     .contains("is still attached to node n1"));
             assertThat(story.writes().last().uid()).isEqualTo(before.uid());
-            storage.setDetaching(true);
+            disk.setDetaching(true);
         }
     }
 }

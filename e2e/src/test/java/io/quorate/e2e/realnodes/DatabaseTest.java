@@ -41,7 +41,6 @@ class DatabaseTest {
     static void checkPrerequisites() {
         assumeTrue(Files.exists(OperatorImage.FILES),
                 "The image has not been built: run mvn -DskipTests -pl dist -am package");
-        DatabaseCluster.check(Layout.STACKED);
     }
 
     @Test
@@ -75,7 +74,8 @@ class DatabaseTest {
     }
 
     private static OutageTrial.Result play(Scenario failure, Path dir) {
-        var layout = failure instanceof Failure ? Layout.EXTERNAL : Layout.STACKED;
+        var layout = Stream.of(Layout.values()).filter(l -> l.scenarios().contains(failure)).findFirst().orElseThrow();
+        DatabaseCluster.check(layout);
         try (var cluster = new DatabaseCluster(dir, Binaries.ready(System.out::println), Path.of(HelmChart.DIRECTORY),
                 layout)) {
             var result = new OutageTrial(cluster,
