@@ -79,6 +79,7 @@
 - {rule: a scheduler that was cut off refuses what it does not know, file: observe/workload/PodTimes.java, find: "p.node().isPresent() ? first.at() : Math.max(first.at(), heartbeats.recoveredAt())", replace: "first.at()"}
 - {rule: the wait at the gate is no time of a start, file: observe/workload/PodTimes.java, find: "if (!p.ready() && !p.gate())", replace: "if (!p.ready())"}
 - {rule: only the volumes of listed drivers are exclusive, file: observe/workload/SharedVolumes.java, find: "!exclusiveDrivers.contains(csi.get().driver())", replace: "false"}
+- {rule: a writable volume that two nodes may attach is shared, file: observe/workload/SharedVolumes.java, find: "volume.getAccessModes().contains(READ_ONLY_MANY)", replace: "false"}
 - {rule: a ReadWriteMany volume is shared, file: observe/workload/SharedVolumes.java, find: "volume.getAccessModes().contains(READ_WRITE_MANY)", replace: "false"}
 - {rule: a workload whose next pod would pass unseen is none, file: observe/workload/WorkloadReading.java, find: "return template == null || group.equals(labels(template.getMetadata()).get(Names.GROUP_LABEL))", replace: "return true"}
 - {rule: a partition keeps the template without the label, file: observe/workload/WorkloadReading.java, find: ".or(() -> HeldRollout.problem(set, pods))", replace: ""}

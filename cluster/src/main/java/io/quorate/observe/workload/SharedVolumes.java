@@ -29,6 +29,7 @@ public record SharedVolumes(Set<String> exclusiveDrivers) {
                     "csi.vsphere.vmware.com"));
 
     private static final String READ_WRITE_MANY = "ReadWriteMany";
+    private static final String READ_ONLY_MANY = "ReadOnlyMany";
 
     public SharedVolumes {
         exclusiveDrivers = Set.copyOf(exclusiveDrivers);
@@ -66,6 +67,10 @@ public record SharedVolumes(Set<String> exclusiveDrivers) {
         }
         if (volume.getAccessModes().contains(READ_WRITE_MANY)) {
             return Optional.of("has the access mode " + READ_WRITE_MANY);
+        }
+        // Kubernetes attaches such a volume to the next node without waiting for the detach.
+        if (volume.getAccessModes().contains(READ_ONLY_MANY) && volume.getAccessModes().size() > 1) {
+            return Optional.of("is writable and also has the access mode " + READ_ONLY_MANY);
         }
         var csi = CsiVolume.of(claimed);
         if (csi.isEmpty()) {

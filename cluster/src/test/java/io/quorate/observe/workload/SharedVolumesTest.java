@@ -55,6 +55,8 @@ class SharedVolumesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             ReadWriteOnce    | 'csi: {driver: disk.example.com, volumeHandle: v}'  | false
+            ReadOnlyMany     | 'csi: {driver: disk.example.com, volumeHandle: v}'  | false
+            ReadWriteOnce, ReadOnlyMany | 'csi: {driver: disk.example.com, volumeHandle: v}' | true
             ReadWriteOncePod | 'csi: {driver: disk.example.com, volumeHandle: v}'  | false
             ReadWriteMany    | 'csi: {driver: disk.example.com, volumeHandle: v}'  | true
             ReadWriteOnce    | 'csi: {driver: files.example.com, volumeHandle: v}' | true
