@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** The text of a model: what it names of the code. */
 record Spec(String text) {
 
-    static final List<Path> FILES = Stream.of("Quorate", "Voting", "Offer", "Handover", "Membership")
+    static final List<Path> FILES = Stream.of("Quorate", "Voting", "Offer", "Handover", "Membership", "Watchdog")
             .map(m -> Path.of("src/test/tla", m + ".tla"))
             .toList();
 
