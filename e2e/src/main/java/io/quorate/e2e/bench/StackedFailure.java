@@ -49,6 +49,21 @@ public enum StackedFailure implements Scenario {
             trial.settle();
             return;
         }
+        var failing = placeLeaders(trial);
+        if (this == SECOND_NODE) {
+            failing.powerOff();
+            trial.awaitService(node -> !node.equals(failing.name()));
+            cluster.stacked().observeWithout(cluster.activeNode());
+            failing.boot();
+            ClusterWait.until("the agent has restarted",
+                    () -> !failing.shell("pgrep -f '[i]o.quorate.agent.Main'").isEmpty());
+            trial.pause(AFTER_RETURN);
+        }
+    }
+
+    /** Gathers the leaders and connections on one node, and returns it. */
+    private RealNode placeLeaders(OutageTrial trial) {
+        var cluster = trial.cluster;
         cluster.moveGroupTo(node -> node.equals(cluster.leaderNode()) == (this != STANDBY_NODE));
         var failing = cluster.leaderNode();
         var stacked = cluster.stacked();
@@ -60,18 +75,13 @@ public enum StackedFailure implements Scenario {
         connections.place(lost, failing);
         trial.pause(AFTER_PLACEMENT);
         trial.settle();
-        trial.require(cluster.leaderNode().equals(failing), "the leading operator changed before the failure");
+        if (!cluster.leaderNode().equals(failing)) {
+            trial.notes.add("resetting its connections cost the operator its Lease, so the placement was repeated");
+            return placeLeaders(trial);
+        }
         trial.notes.add("%s had %d of the operators' connections (%s)".formatted(failing.name(),
                 connections.countOn(failing), lost));
-        if (this == SECOND_NODE) {
-            failing.powerOff();
-            trial.awaitService(node -> !node.equals(failing.name()));
-            stacked.observeWithout(cluster.activeNode());
-            failing.boot();
-            ClusterWait.until("the agent has restarted",
-                    () -> !failing.shell("pgrep -f '[i]o.quorate.agent.Main'").isEmpty());
-            trial.pause(AFTER_RETURN);
-        }
+        return failing;
     }
 
     @Override
