@@ -1,7 +1,9 @@
 package io.quorate.port.cache;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ final class ReadResults {
 
     private final Map<CacheKey, List<? extends HasMetadata>> results = new HashMap<>();
     private Set<String> groupPodUids = Set.of();
+    private Set<String> runningPodUids = Set.of();
 
     Optional<List<? extends HasMetadata>> get(CacheKey key) { return Optional.ofNullable(results.get(key)); }
 
@@ -43,6 +46,13 @@ final class ReadResults {
             invalidate(key -> !key.isWatched());
             groupPodUids = uids;
         }
+        // A pod's claims are bound and its volumes attached only after it has been admitted, but before it runs.
+        var running = uids(pods.stream()
+                .filter(p -> p.getStatus() != null && "Running".equals(p.getStatus().getPhase())).toList());
+        if (!runningPodUids.containsAll(running)) {
+            invalidate(key -> key.is(PersistentVolumeClaim.class) || key.is(VolumeAttachment.class));
+        }
+        runningPodUids = running;
     }
 
     static Set<String> uids(List<Pod> pods) {

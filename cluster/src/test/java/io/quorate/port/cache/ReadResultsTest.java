@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import io.quorate.api.v1alpha1.NodeFence;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReadResultsTest {
 
@@ -55,6 +58,23 @@ class ReadResultsTest {
         assertThat(results.get(WORKLOAD)).isPresent();
         results.onGroupPodsListed(List.of());
         assertThat(results.get(WORKLOAD)).isEmpty();
+    }
+
+    /** The volume would otherwise count as shared until the next resync. */
+    @ParameterizedTest
+    @ValueSource(classes = {PersistentVolumeClaim.class, VolumeAttachment.class})
+    void storage_is_read_once_more_when_a_pod_has_started(Class<?> kind) {
+        var key = new CacheKey(kind, "shop", "data");
+        var running = List.of(pod("2").edit().withNewStatus().withPhase("Running").endStatus().build());
+        results.onGroupPodsListed(List.of(pod("1")));
+        results.put(key, List.of());
+
+        results.onGroupPodsListed(running);
+        assertThat(results.get(key)).isEmpty();
+
+        results.put(key, List.of());
+        results.onGroupPodsListed(running);
+        assertThat(results.get(key)).isPresent();
     }
 
     @Test
