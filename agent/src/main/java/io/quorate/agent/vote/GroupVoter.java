@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -21,11 +22,13 @@ import java.util.function.UnaryOperator;
  */
 final class GroupVoter {
 
+    private static final Duration LOCK_POLL_INTERVAL = Duration.ofMillis(1);
+
     private final String groupUid;
     private final VoterStateStore store;
     private final Supplier<Duration> uptime;
     private final AtomicReference<VotingParticipant> participant;
-    /** Serialises writes. Messages and seals do not wait for this lock: they are dropped, and the next round repeats them. */
+    /** Serialises changes to the voter. */
     private final ReentrantLock writeLock = new ReentrantLock();
     private volatile Optional<Duration> lastGrant = Optional.empty();
 
@@ -76,6 +79,17 @@ final class GroupVoter {
         }
     }
 
+    /** Waits for other messages, but not for the disk. A message or seal is dropped then, and the next round repeats it. */
+    private boolean lockUnlessWriting() {
+        while (!writeLock.tryLock()) {
+            if (store.hasUnfinishedWrite(groupUid)) {
+                return false;
+            }
+            LockSupport.parkNanos(LOCK_POLL_INTERVAL.toNanos());
+        }
+        return true;
+    }
+
     /** Applies the change to the latest state after the write. Responses may arrive meanwhile, but they change no persistent field. */
     private void persistAndApply(UnaryOperator<VotingParticipant> change) throws IOException {
         store.persist(groupUid, change.apply(participant()).persistentState());
@@ -85,7 +99,7 @@ final class GroupVoter {
     /** Refuses all future votes up to this epoch. Does nothing while another node holds this node's vote or a write is in progress. */
     void seal(long epoch) throws IOException {
         var now = uptime.get();
-        if (participant().sealedEpoch() < epoch && participant().voter().isFree(now) && writeLock.tryLock()) {
+        if (participant().sealedEpoch() < epoch && participant().voter().isFree(now) && lockUnlessWriting()) {
             try {
                 persistAndApply(p -> p.seal(epoch, now));
             } finally {
@@ -125,7 +139,7 @@ final class GroupVoter {
      */
     Optional<VoteMessage.Response> respond(Member requester, VoteMessage.Request request, Assignment assignment)
             throws IOException {
-        if (!writeLock.tryLock()) {
+        if (!lockUnlessWriting()) {
             return Optional.empty();
         }
         try {
@@ -147,7 +161,7 @@ final class GroupVoter {
 
     /** Frees this node's vote if the sender holds it. The sender repeats the message every round, so one may be dropped. */
     void onRelease(Member sender, VoteMessage.Release release) {
-        if (writeLock.tryLock()) {
+        if (lockUnlessWriting()) {
             try {
                 participant.updateAndGet(p -> p.withVoter(p.voter().release(sender, release.epoch())));
             } finally {

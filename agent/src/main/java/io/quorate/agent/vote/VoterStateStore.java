@@ -205,6 +205,11 @@ public final class VoterStateStore implements AutoCloseable {
         }
     }
 
+    /** Returns whether a write for the group is in progress or has failed. */
+    boolean hasUnfinishedWrite(String groupUid) {
+        return dirtyGroups.contains(groupUid);
+    }
+
     /** Deletes the state of a group that was deleted or no longer lists this node. */
     void remove(String groupUid) throws IOException {
         closeLock.readLock().lock();

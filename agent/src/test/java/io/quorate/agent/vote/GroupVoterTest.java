@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,13 +34,17 @@ class GroupVoterTest {
     Path dir;
 
     private Duration now = Duration.ofMinutes(1);
+    private Runnable onClockRead = () -> {};
     private VoterStateStore store;
     private GroupVoter voter;
 
     @BeforeEach
     void start() throws IOException {
         store = VoterStateStore.open(dir, "w1");
-        voter = new GroupVoter(GROUP, store, () -> now);
+        voter = new GroupVoter(GROUP, store, () -> {
+            onClockRead.run();
+            return now;
+        });
     }
 
     @AfterEach
@@ -76,6 +82,22 @@ class GroupVoterTest {
         assertThatThrownBy(() -> grants(W2, 1)).isInstanceOf(IOException.class);
 
         assertThat(voter.participant().currentGrantee(now)).isEmpty();
+    }
+
+    /** The clock is read under the lock, so the second request arrives while the first is being decided. */
+    @Test
+    void a_request_waits_for_another_that_needs_no_write() throws Exception {
+        assertThat(grants(W2, 1)).isTrue();
+        var second = new FutureTask<>(() -> grants(W2, 1));
+        onClockRead = () -> {
+            onClockRead = () -> {};
+            var thread = Thread.ofPlatform().start(second);
+            Awaitility.await().until(() -> second.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
+        };
+
+        assertThat(grants(W2, 1)).isTrue();
+
+        assertThat(second.get()).isTrue();
     }
 
     @Test
