@@ -143,7 +143,10 @@ public final class Reconciliation {
         var plan = cached.plan();
         var state = cached.observation().state();
         var lacksRecord = state.recorded() instanceof Recorded.Absent && plan.report().epoch() > 0;
-        return !plan.released() && !lacksRecord
+        // With a current pod cache and a stale record, a pod that was proven stopped seems to have vanished.
+        var stalls = plan.report().condition(ConditionType.Stalled).answer() == Report.Answer.TRUE
+                && !cached.observation().group().holds(ConditionType.Stalled.name());
+        return !plan.released() && !lacksRecord && !stalls
                 && plan.steps().stream().allMatch(s -> s instanceof Step.WriteRecord w && w.change() == Change.Started)
                 && (plan.report().condition(ConditionType.Suspended).answer() != Report.Answer.TRUE
                         || loop.reporter.told(plan.report(), cached.observation()));

@@ -3,6 +3,7 @@ package io.quorate.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.ResourceGroup;
@@ -11,6 +12,7 @@ import io.quorate.core.report.Report;
 import io.quorate.fixture.Manifests;
 import io.quorate.record.GroupRecords;
 import java.time.Duration;
+import java.time.ZonedDateTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +86,37 @@ class ReconciliationTest extends ReconciliationFixture {
         assertThat(plan()).returns(false, Evaluation::isCached)
                 .satisfies(d -> assertThat(d.plan().report().condition(ConditionType.Suspended).answer())
                         .isEqualTo(Report.Answer.TRUE));
+    }
+
+    /** The watch of the pods has delivered a removal, but that of the records has not delivered the proof that came before it. */
+    @Test
+    void a_stale_record_does_not_ask_for_a_person() {
+        var record = client.configMaps().inNamespace("shop").withName(GroupRecords.name("db"));
+        heartbeats.onProbe(heartbeats.now(), 0);
+        heartbeats
+                .onWatchEvent(new LeaseBuilder().withNewMetadata().withName("w1").withResourceVersion("1").endMetadata()
+                        .withNewSpec().withRenewTime(ZonedDateTime.parse("2026-01-01T00:00:00Z")).endSpec().build());
+        var withoutInstance = record.get().getData();
+        pod("db-0");
+        informers.sync(client);
+        reconcile();
+        var pod = client.pods().inNamespace("shop").withName("db-0");
+        pod.edit(p -> p.edit().editMetadata().withFinalizers(List.of()).endMetadata().build());
+        pod.delete();
+        informers.sync(client);
+        reconcile();
+        informers.sync(client);
+        assertThat(stalledMessage(plan())).contains("removed without proof");
+        setStatus("{}");
+
+        record.edit(map -> map.edit().withData(withoutInstance).build());
+        advanceSeconds(3);
+
+        assertThat(stalledMessage(plan())).doesNotContain("removed without proof");
+    }
+
+    private static String stalledMessage(Evaluation evaluation) {
+        return evaluation.plan().report().condition(ConditionType.Stalled).message();
     }
 
     @Test

@@ -26,6 +26,7 @@
 - {rule: steps are planned from live reads, file: reconcile/Reconciliation.java, find: "s instanceof Step.WriteRecord w && w.change() == Change.Started", replace: "true"}
 - {rule: a group is released only from live reads, file: reconcile/Reconciliation.java, find: "!plan.released() &&", replace: ""}
 - {rule: a suspension is reported only from live reads, file: reconcile/Reconciliation.java, find: "plan.report().condition(ConditionType.Suspended).answer() != Report.Answer.TRUE", replace: "true"}
+- {rule: only live reads ask for a person, file: reconcile/Reconciliation.java, find: "&& !stalls", replace: ""}
 - {rule: a waiting group gets a live pass when it is due, file: reconcile/Reconciliation.java, find: "due.equals(Optional.of(Requeue.WAITING))", replace: "false"}
 - {rule: events do not postpone the requeue, file: reconcile/Reconciliation.java, find: "cached.get(), due.isPresent()", replace: "cached.get(), true"}
 - {rule: a reconciliation has a limited number of plans, file: reconcile/Reconciliation.java, find: "plans < MAX_PLANS", replace: "true"}
