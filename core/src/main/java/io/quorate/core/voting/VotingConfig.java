@@ -42,6 +42,8 @@ public record VotingConfig(long epoch, List<Member> voters, LeaseTiming timing) 
         return count(votes) > voters.size() - majority();
     }
 
+    public boolean hasWatchdog() { return timing.watchdog().isPresent(); }
+
     int majority() { return voters.size() / 2 + 1; }
 
     private long count(Collection<Member> votes) {
