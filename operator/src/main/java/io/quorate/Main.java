@@ -10,7 +10,6 @@ import io.quorate.agents.AgentSyncHandler;
 import io.quorate.agents.AgentTokens;
 import io.quorate.config.AgentSettings;
 import io.quorate.config.Settings;
-import io.quorate.core.voting.LeaseTiming;
 import io.quorate.log.Log;
 import io.quorate.port.client.Connection;
 import io.quorate.port.client.KeepaliveClientFactory;
@@ -74,7 +73,7 @@ public final class Main {
         // Each operator begins with a book of its own, and believes nothing that an earlier one did.
         var watch = new LeadershipLoop(() -> new QuorateOperator(client, settings, clock,
                 agents.map(a -> new AgentRegistry(AgentServer.groupKeys(api),
-                        Optional.of(LeaseTiming.of(a.hold())).filter(_ -> !a.leaving())))));
+                        Optional.of(a.timing()).filter(_ -> !a.leaving())))));
         var tokens = new AgentTokens(api, settings.namespace(), clock);
         var desk = agents.map(a -> AgentServer.open(a.port(), a.host(),
                 new AgentSyncHandler(() -> watch.operator().flatMap(QuorateOperator::agents), tokens::authenticate),

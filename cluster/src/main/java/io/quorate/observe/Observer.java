@@ -164,7 +164,7 @@ public final class Observer {
                 readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights, workloads,
                 new SurroundingsReading(api, readiness, optional).of(group, declared, record, seen.sights.values(),
                         asked, agents.observations(declared, record), agents.now(), withAgentVolume(pods),
-                        new FreezeLimits(shared(api, record, pods, optional), runtimeClasses(pods)),
+                        freezeLimits(api, record, pods, optional),
                         failingWebhook.or(forecast::refusing),
                         ControlPlaneNodes.vital(api.cachedControlPlaneNodes()), forecast.nextPods(), now));
         var complete = declared.pool().isEmpty()
@@ -219,12 +219,17 @@ public final class Observer {
     }
 
     /** Volumes that cannot be read count as shared. */
-    private Map<String, String> shared(ApiReader api, GroupRecord record, List<Pod> pods, OptionalReads optional) {
-        return record.mandate().filter(m -> !m.isWithdrawn()).isEmpty()
-                ? Map.of()
-                : optional.orElse(() -> sharedVolumes.of(api, pods),
-                        () -> pods.stream().collect(
-                                Collectors.toMap(p -> p.getMetadata().getUid(), _ -> "its volumes cannot be read")));
+    private FreezeLimits freezeLimits(ApiReader api, GroupRecord record, List<Pod> pods, OptionalReads optional) {
+        var classes = runtimeClasses(pods);
+        if (record.mandate().filter(m -> !m.isWithdrawn()).isEmpty() && !agents.offersWatchdog()) {
+            return new FreezeLimits(Map.of(), Map.of(), classes);
+        }
+        var unreadable = new FreezeLimits.SharedVolume("its volumes cannot be read", false);
+        return optional.orElse(
+                () -> new FreezeLimits(sharedVolumes.of(api, pods), SharedVolumes.hostPaths(api, pods), classes),
+                () -> new FreezeLimits(
+                        pods.stream().collect(Collectors.toMap(p -> p.getMetadata().getUid(), _ -> unreadable)),
+                        Map.of(), classes));
     }
 
     private static Map<String, String> runtimeClasses(List<Pod> pods) {

@@ -2,6 +2,7 @@ package io.quorate.record;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.quorate.core.record.VolumeRecord;
 import io.quorate.core.record.VotingRecord;
 import io.quorate.json.Field;
 import io.quorate.json.Json;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -27,6 +29,9 @@ public final class VotingRecordFormat {
      */
     private static final String HANDOVER_ANNOTATION = "quorate.io/previous-votes";
 
+    /** Holds the {@link VolumeRecord}, unless that is empty. Versions up to 0.2.0 ignore it, and drop it with their next write. */
+    private static final String VOLUMES_ANNOTATION = "quorate.io/volumes";
+
     private VotingRecordFormat() {}
 
     /**
@@ -39,8 +44,22 @@ public final class VotingRecordFormat {
     /** The stored form of {@link #HANDOVER_ANNOTATION}. */
     record HandoverJson(long epoch, List<VotingConfigJson> configs, Set<String> pods) {}
 
+    /** The stored form of {@link #VOLUMES_ANNOTATION}. */
+    record VolumesJson(long epoch, Map<String, String> watched, Map<String, String> networkPaths) {}
+
     /** Returns the annotations that store the record. */
     static Map<String, String> write(VotingRecord voting) {
+        var annotations = new HashMap<>(writeVotes(voting));
+        var volumes = voting.volumes();
+        if (!volumes.equals(VolumeRecord.NONE)) {
+            annotations.put(VOLUMES_ANNOTATION,
+                    Json.write(new VolumesJson(voting.epoch(), new TreeMap<>(volumes.watched()),
+                            new TreeMap<>(volumes.networkPaths()))));
+        }
+        return annotations;
+    }
+
+    private static Map<String, String> writeVotes(VotingRecord voting) {
         var config = voting.config().map(VotingConfigJson::of).orElse(null);
         var pods = new TreeSet<>(voting.pods());
         return voting.previousConfigs().isEmpty()
@@ -54,7 +73,7 @@ public final class VotingRecordFormat {
     /** Returns those of a ConfigMap's annotations that belong to this format. */
     static Map<String, String> select(Map<String, String> annotations) {
         var selected = new HashMap<>(annotations);
-        selected.keySet().retainAll(Set.of(ANNOTATION, HANDOVER_ANNOTATION));
+        selected.keySet().retainAll(Set.of(ANNOTATION, HANDOVER_ANNOTATION, VOLUMES_ANNOTATION));
         return selected;
     }
 
@@ -63,7 +82,22 @@ public final class VotingRecordFormat {
         return Optional.ofNullable(annotations.get(ANNOTATION)).map(VotingRecordFormat::read)
                 .map(voting -> annotations.containsKey(HANDOVER_ANNOTATION)
                         ? withHandover(voting, annotations.get(HANDOVER_ANNOTATION))
+                        : voting)
+                .map(voting -> annotations.containsKey(VOLUMES_ANNOTATION)
+                        ? withVolumes(voting, annotations.get(VOLUMES_ANNOTATION))
                         : voting);
+    }
+
+    private static VotingRecord withVolumes(VotingRecord voting, String text) {
+        try {
+            var json = Json.readObject(text, VolumesJson.class);
+            return json.epoch() != voting.epoch()
+                    ? voting
+                    : voting.with(new VolumeRecord(Field.present("watched", json.watched()),
+                            Field.present("networkPaths", json.networkPaths())));
+        } catch (IllegalArgumentException e) {
+            throw UnreadableRecord.annotation(VOLUMES_ANNOTATION, text, e.getMessage());
+        }
     }
 
     private static VotingRecord withHandover(VotingRecord voting, String text) {

@@ -34,7 +34,7 @@ public final class Given {
     static final Duration DOWN_AFTER = Duration.ofSeconds(20);
     private static final Set<String> KEYS = Set.of("story", "proves", "group", "nodes", "record", "pods", "workload",
             "workloads", "objects", "sufficient", "window", "groups", "rivals", "relocations", "agents", "shared",
-            "runtimeClasses",
+            "runtimeClasses", "unbound", "hostPaths", "storage",
             "reports", "wrong",
             "refusing", "controlPlane", "next", "pool");
 

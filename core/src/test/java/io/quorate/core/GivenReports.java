@@ -6,10 +6,12 @@ import io.quorate.core.agents.GroupReports;
 import io.quorate.core.agents.GroupVotes;
 import io.quorate.core.agents.LatestReports;
 import io.quorate.core.agents.VoteHealth;
+import io.quorate.core.agents.WatchRequest;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.VotingRecord;
 import io.quorate.core.state.AgentObservations;
 import io.quorate.core.state.GroupState;
+import io.quorate.core.state.NodeStorage;
 import io.quorate.core.state.Recorded;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
@@ -52,7 +54,7 @@ public final class GivenReports {
     public GroupVotes votes() { return votes; }
 
     public GroupReports at(Duration now) {
-        return new GroupReports(state.declared().uid(), record,
+        return new GroupReports(state.declared().uid(), record, WatchRequest.UNKNOWN,
                 new LatestReports(Map.copyOf(byNode), now, startedAt, Optional.of(startedAt)));
     }
 
@@ -87,7 +89,7 @@ public final class GivenReports {
         return new AgentReport(entry.path("newDisk").asBoolean() ? new Member(node, 0) : GivenVotes.member(node),
                 InetSocketAddress.createUnresolved(node, 7412), now, entry.path("error").asText(),
                 entry.path("oldAgent").asBoolean() ? Optional.empty() : Optional.of(Set.of()),
-                Map.of(state.declared().uid(), group), health(entry, state.declared().uid()));
+                Map.of(state.declared().uid(), group), health(entry, state.declared().uid()), NodeStorage.NONE);
     }
 
     private static VoteHealth health(JsonNode entry, String uid) {

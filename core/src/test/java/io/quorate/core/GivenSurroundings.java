@@ -2,7 +2,6 @@ package io.quorate.core;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.core.reason.Reason;
-import io.quorate.core.state.FreezeLimits;
 import io.quorate.core.state.NextPods;
 import io.quorate.core.state.PoolNodes;
 import io.quorate.core.state.Surroundings;
@@ -36,17 +35,14 @@ final class GivenSurroundings {
                 others(root.path("groups"), Given.texts(root.path("group").path("nodes"))),
                 Given.texts(root.path("rivals")).stream().map(GivenSurroundings::rival).toList(),
                 Given.texts(root.path("relocations")).stream().map(GivenSurroundings::relocation).toList(),
-                GivenVotes.observations(Given.texts(root.path("agents")), root.path("record").path("epoch").asLong(),
+                GivenVotes.observations(Given.texts(root.path("agents")), root.path("storage"),
+                        root.path("record").path("epoch").asLong(),
                         Given.texts(root.path("group").path("nodes"))),
                 Duration.ZERO, Given.texts(root.path("agents")).contains("awaited") ? Set.of("db-0") : Set.of(),
-                new FreezeLimits(byPod(root.path("shared")), byPod(root.path("runtimeClasses"))),
+                GivenStorage.freezeLimits(root),
                 Optional.ofNullable(root.get("wrong")).map(JsonNode::asText),
                 Optional.ofNullable(root.get("refusing")).map(JsonNode::asText),
                 Set.copyOf(Given.texts(root.path("controlPlane"))), nextPods(root.path("next")), PoolNodes.NONE);
-    }
-
-    private static Map<String, String> byPod(JsonNode texts) {
-        return texts.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().asText()));
     }
 
     /** {@code asks: {main: cpu 2}}, {@code unverified: [WORDS]}, {@code unreadable: [WORDS]} and {@code scheduled: [RESOURCE]}. */

@@ -23,22 +23,31 @@ final class GivenVotes {
 
     /** Returns a config in which all owners vote. */
     static VotingConfig config(long epoch, List<String> owners) {
-        return new VotingConfig(epoch,
-                owners.stream().map(GivenVotes::member).toList(),
-                LeaseTiming.of(Duration.ofSeconds(8)));
+        return config(epoch, owners, 0);
+    }
+
+    /** @param watchdogSeconds 0 without a watchdog */
+    private static VotingConfig config(long epoch, List<String> owners, int watchdogSeconds) {
+        var timing = LeaseTiming.of(Duration.ofSeconds(8));
+        return new VotingConfig(epoch, owners.stream().map(GivenVotes::member).toList(),
+                watchdogSeconds == 0 ? timing : timing.withWatchdog(Duration.ofSeconds(watchdogSeconds)));
     }
 
     /**
      * Parses {@code record.votes}: a list of guarded pods, such as {@code [db-0]}, or {@code withdrawn}, or a map with the {@code pods}
-     * and the {@code previous} epoch's voters.
+     * and the {@code previous} epoch's voters, the seconds of the {@code watchdog} and the {@code previousWatchdog}, and the volumes.
      */
     static VotingRecord votingRecord(JsonNode votes, long epoch, List<String> owners) {
         if (votes.isTextual()) {
             return VotingRecord.withdrawn(epoch);
         }
-        return new VotingRecord(epoch, Optional.of(config(epoch, owners)),
+        return new VotingRecord(epoch, Optional.of(config(epoch, owners, votes.path("watchdog").asInt())),
                 Set.copyOf(Given.texts(votes.isObject() ? votes.get("pods") : votes)),
-                votes.isObject() ? List.of(config(epoch - 1, Given.texts(votes.get("previous")))) : List.of());
+                votes.has("previous")
+                        ? List.of(config(epoch - 1, Given.texts(votes.get("previous")),
+                                votes.path("previousWatchdog").asInt()))
+                        : List.of(),
+                GivenStorage.volumeRecord(votes));
     }
 
     /**
@@ -51,10 +60,12 @@ final class GivenVotes {
      * <li>lease: {@code lease held}, {@code free}, {@code voteless 45s}, {@code sealed} or {@code sealed 3}, {@code holder has sealed}
      * <li>seal: {@code asked}, {@code revocable}, {@code connecting}
      * </ul>
-     * With {@code awaited}, db-0 mounts the agent's volume. The monotonic clock shows zero.
+     * With {@code watchdog 5}, the agents' configs have a watchdog of that many seconds. With {@code awaited}, db-0 mounts the agent's volume. The monotonic clock shows zero.
      */
-    static AgentObservations observations(List<String> facts, long epoch, List<String> owners) {
-        var config = Optional.of(owners).filter(o -> o.size() >= VotingConfig.MIN_VOTERS).map(o -> config(epoch, o));
+    static AgentObservations observations(List<String> facts, JsonNode storage, long epoch, List<String> owners) {
+        int watchdog = argument(facts, "watchdog ").map(Integer::parseInt).orElse(0);
+        var config = Optional.of(owners).filter(o -> o.size() >= VotingConfig.MIN_VOTERS)
+                .map(o -> config(epoch, o, watchdog));
         var guarded = Optional.of(new VotingRecord(epoch, config, names(facts, "halts ")))
                 .filter(voting -> !voting.pods().isEmpty() || facts.contains("confirmed"));
         return new AgentObservations(
@@ -63,11 +74,13 @@ final class GivenVotes {
                 new AgentObservations.Pods(guarded, names(facts, "loose "), names(facts, "revoked "),
                         names(facts, "unrequested "), names(facts, "exited ")),
                 new AgentObservations.Voters(argument(facts, "withdrawn ").map(AgentObservations.Withdrawal::valueOf),
-                        facts.contains("outdated"), argument(facts, "voters ").map(n -> config(epoch, Given.names(n))),
+                        facts.contains("outdated"),
+                        argument(facts, "voters ").map(n -> config(epoch, Given.names(n), watchdog)),
                         argument(facts, "epoch ").map(Long::parseLong).orElse(0L)),
                 config.map(recorded -> lease(facts, recorded, owners)).orElseGet(QuorumLease.Unknown::new),
                 new AgentObservations.Seal(facts.contains("asked"), facts.contains("revocable"),
-                        facts.contains("connecting"), Map.of(), Optional.empty()));
+                        facts.contains("connecting"), Map.of(), Optional.empty()),
+                GivenStorage.report(storage));
     }
 
     private static QuorumLease lease(List<String> facts, VotingConfig config, List<String> owners) {

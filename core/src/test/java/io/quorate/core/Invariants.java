@@ -73,7 +73,8 @@ final class Invariants {
         var lease = before.mandate().flatMap(VotingRecord::config).filter(_ -> said.lease().sealableConfig().isEmpty())
                 .<QuorumLease>map(config -> new QuorumLease.Free(config, now.monotonicNow())).orElse(said.lease());
         return now.withTestimony(
-                new AgentObservations(said.availability(), said.pods(), said.voters(), lease, said.seal()));
+                new AgentObservations(said.availability(), said.pods(), said.voters(), lease, said.seal(),
+                        said.storage()));
     }
 
     /** Why the group would not be taken off its node if that fell silent now. */

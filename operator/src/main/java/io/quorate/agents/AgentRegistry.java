@@ -5,6 +5,7 @@ import io.quorate.core.agents.GroupReports;
 import io.quorate.core.agents.GroupVotes;
 import io.quorate.core.agents.LatestReports;
 import io.quorate.core.agents.PeerConnectivity;
+import io.quorate.core.agents.WatchRequest;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Lists;
 import io.quorate.core.spec.Declaration;
@@ -39,7 +40,8 @@ import java.util.stream.Stream;
 public final class AgentRegistry implements Agents {
 
     /** The input of a group's latest plan. */
-    private record Planned(Declaration declared, GroupRecord record, AgentObservations observations) {}
+    private record Planned(Declaration declared, GroupRecord record, WatchRequest watch,
+            AgentObservations observations) {}
 
     private final Optional<LeaseTiming> timing;
     private final Supplier<Duration> clock;
@@ -77,8 +79,16 @@ public final class AgentRegistry implements Agents {
 
     @Override
     public synchronized AgentObservations observations(Declaration declared, GroupRecord record) {
-        return votes(declared.uid()).observe(declared, new GroupReports(declared.uid(), record, latest()), timing);
+        return observe(declared, record, watch(declared.uid()));
     }
+
+    private AgentObservations observe(Declaration declared, GroupRecord record, WatchRequest watch) {
+        return votes(declared.uid()).observe(declared, new GroupReports(declared.uid(), record, watch, latest()),
+                timing);
+    }
+
+    @Override
+    public boolean offersWatchdog() { return timing.flatMap(LeaseTiming::watchdog).isPresent(); }
 
     @Override
     public synchronized Presence presence(String node) {
@@ -103,13 +113,13 @@ public final class AgentRegistry implements Agents {
         outdatedPlans = enqueue;
     }
 
-    /** Records the state from which a group was planned, and publishes new assignments if its record or quorum policy has changed. */
+    /** Records the state from which a group was planned, and publishes new assignments if what they depend on has changed. */
     public void recordPlan(GroupState state) {
         var outdated = false;
         synchronized (this) {
             leadingSince = Optional.of(leadingSince.orElseGet(clock));
             if (state.recorded() instanceof Recorded.Present(var record, var _)) {
-                var next = new Planned(state.declared(), record, state.agents());
+                var next = new Planned(state.declared(), record, WatchRequest.of(state, record), state.agents());
                 outdated = isOutdated(next);
                 track(state.declared().uid(), next);
             }
@@ -124,7 +134,7 @@ public final class AgentRegistry implements Agents {
         var before = planned.put(uid, next);
         involvedNodes(uid).forEach(node -> groupsByNode.computeIfAbsent(node, _ -> new HashSet<>()).add(uid));
         votesByGroup.put(uid, votes(uid).afterPlan(reports(uid, latest())));
-        if (before == null || !before.record().equals(next.record())
+        if (before == null || !before.record().equals(next.record()) || !before.watch().equals(next.watch())
                 || !before.declared().quorum().equals(next.declared().quorum())) {
             publish(uid);
         }
@@ -236,7 +246,7 @@ public final class AgentRegistry implements Agents {
     }
 
     private boolean isOutdated(Planned group) {
-        return !observations(group.declared(), group.record()).equals(group.observations());
+        return !observe(group.declared(), group.record(), group.watch()).equals(group.observations());
     }
 
     private void publish(String uid) {
@@ -259,9 +269,14 @@ public final class AgentRegistry implements Agents {
 
     private GroupVotes votes(String uid) { return votesByGroup.getOrDefault(uid, GroupVotes.NONE); }
 
+    private WatchRequest watch(String uid) {
+        return planned.containsKey(uid) ? planned.get(uid).watch() : WatchRequest.UNKNOWN;
+    }
+
     private LatestReports latest() { return new LatestReports(reportsByNode, now(), startedAt, leadingSince); }
 
     private GroupReports reports(String uid, LatestReports latest) {
-        return new GroupReports(uid, planned.containsKey(uid) ? planned.get(uid).record() : GroupRecord.EMPTY, latest);
+        return new GroupReports(uid, planned.containsKey(uid) ? planned.get(uid).record() : GroupRecord.EMPTY,
+                watch(uid), latest);
     }
 }

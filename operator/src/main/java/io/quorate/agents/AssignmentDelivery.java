@@ -6,6 +6,7 @@ import io.quorate.core.spec.Declaration;
 import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
+import io.quorate.wire.Assignment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,15 +50,23 @@ final class AssignmentDelivery {
         var agents = group.latest().byNode();
         var before = published.getOrDefault(uid, new Published(Optional.empty(), Set.of()));
         var config = group.record().currentConfig().or(group::reportedConfig).or(before::config);
-        var assignments = AssignmentPlanner.of(declared, group.record(), keys.apply(uid), agents, config, timing,
+        var assignments = AssignmentPlanner.of(declared, group.record(), keys.apply(uid), agents, config,
+                timing.map(t -> group.timing(t, config)),
                 configToSeal.map(VotingConfig::epoch).orElse(0L));
         before.nodes().stream().filter(node -> !assignments.containsKey(node)).forEach(node -> slot(node).remove(uid));
         // A peer that does not know the group yet gets the pair keys with its first assignment.
-        assignments.forEach((node, assignment) -> slot(node).put(new PairKeys(keys).addTo(assignment,
+        assignments.forEach((node, assignment) -> slot(node).put(new PairKeys(keys).addTo(
+                withStoppedPods(assignment, group),
                 agents.get(node).member(),
                 peer -> agents.get(peer.node()).withoutPairKeys().filter(uids -> !uids.contains(uid)).isPresent())));
         var assigned = assignments.values().stream().flatMap(assignment -> assignment.config().stream()).findFirst();
         published.put(uid, new Published(assigned.or(() -> config), Set.copyOf(assignments.keySet())));
+    }
+
+    private static Assignment withStoppedPods(Assignment assignment, GroupReports group) {
+        return assignment.config().filter(VotingConfig::hasWatchdog).isPresent()
+                ? assignment.withStoppedPods(group.watch().stoppedPods())
+                : assignment;
     }
 
     void remove(String uid) {

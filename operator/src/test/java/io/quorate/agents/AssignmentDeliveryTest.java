@@ -18,7 +18,8 @@ class AssignmentDeliveryTest {
         var state = Given.of(AssignmentPlannerTest.RUNNING.replace("w", "n"));
         var reported = GivenReports.ofRunningGroup("- {ago: 0s, from: n1, lease: true}").at(Duration.ZERO);
         var config = reported.reportedConfig().orElseThrow();
-        var group = new GroupReports(reported.uid(), ((Recorded.Present) state.recorded()).record(), reported.latest());
+        var group = new GroupReports(reported.uid(), ((Recorded.Present) state.recorded()).record(), reported.watch(),
+                reported.latest());
         var delivery = new AssignmentDelivery(_ -> "key", Optional.of(config.timing()));
 
         delivery.publish(state.declared(), group, Optional.empty());

@@ -27,10 +27,11 @@ import java.util.Set;
  * @param settledEpochs earlier epochs whose pods are proven stopped, each with the node that ran them
  * @param pods the UIDs of the pods that the operator has admitted to this node under this epoch
  * @param pairKeys this node's key for each of its peers
+ * @param stoppedPods the UIDs of the pods whose volumes no kubelet mounts again; empty unless {@code config} has a watchdog
  */
 public record Assignment(String groupUid, String name, String key, Map<Member, InetSocketAddress> peers, long epoch,
         Optional<VotingConfig> config, boolean withdrawn, long epochToSeal, Map<Long, String> settledEpochs,
-        Set<String> pods, Map<Member, PairKey> pairKeys) {
+        Set<String> pods, Map<Member, PairKey> pairKeys, Set<String> stoppedPods) {
 
     public Assignment {
         if (key.isEmpty()) {
@@ -41,6 +42,15 @@ public record Assignment(String groupUid, String name, String key, Map<Member, I
         settledEpochs = Map.copyOf(settledEpochs);
         pods = Set.copyOf(pods);
         pairKeys = Map.copyOf(pairKeys);
+        stoppedPods = Set.copyOf(stoppedPods);
+    }
+
+    /** Creates an assignment without stopped pods. */
+    public Assignment(String groupUid, String name, String key, Map<Member, InetSocketAddress> peers, long epoch,
+            Optional<VotingConfig> config, boolean withdrawn, long epochToSeal, Map<Long, String> settledEpochs,
+            Set<String> pods, Map<Member, PairKey> pairKeys) {
+        this(groupUid, name, key, peers, epoch, config, withdrawn, epochToSeal, settledEpochs, pods, pairKeys,
+                Set.of());
     }
 
     /** Creates an assignment without pair keys. */
@@ -52,7 +62,12 @@ public record Assignment(String groupUid, String name, String key, Map<Member, I
 
     public Assignment withPairKeys(Map<Member, PairKey> keys) {
         return new Assignment(groupUid, name, key, peers, epoch, config, withdrawn, epochToSeal, settledEpochs, pods,
-                keys);
+                keys, stoppedPods);
+    }
+
+    public Assignment withStoppedPods(Set<String> uids) {
+        return new Assignment(groupUid, name, key, peers, epoch, config, withdrawn, epochToSeal, settledEpochs, pods,
+                pairKeys, uids);
     }
 
     /**
@@ -69,7 +84,8 @@ public record Assignment(String groupUid, String name, String key, Map<Member, I
         return new Assignment(next.groupUid, next.name, next.key, allPeers, next.epoch,
                 next.config.filter(_ -> !isWithdrawn),
                 isWithdrawn,
-                next.epochToSeal, next.settledEpochs, next.pods, mergedPairKeys(next, allPeers.keySet()));
+                next.epochToSeal, next.settledEpochs, next.pods, mergedPairKeys(next, allPeers.keySet()),
+                next.stoppedPods);
     }
 
     /**
@@ -94,7 +110,7 @@ public record Assignment(String groupUid, String name, String key, Map<Member, I
                 : new Assignment(groupUid, name, key, peers, epoch,
                         holder.filter(h -> !h.released()).map(LeaseHolder::config)
                                 .filter(cfg -> cfg.epoch() == epoch),
-                        false, epochToSeal, settledEpochs, pods, pairKeys);
+                        false, epochToSeal, settledEpochs, pods, pairKeys, stoppedPods);
     }
 
     /**

@@ -26,11 +26,12 @@ import java.util.stream.Collectors;
  * @param config null if the group does not run on this node, or runs without votes
  * @param sealed {@link Assignment#epochToSeal}
  * @param settled {@link Assignment#settledEpochs}
+ * @param stopped {@link Assignment#stoppedPods}. The key is omitted if there are none
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record AssignmentJson(int schema, String group, String name, String key, List<Owner> owners, long epoch,
         @JsonProperty("licence") VotingConfigJson config, boolean withdrawn, long sealed, Map<Long, String> settled,
-        Set<String> pods) {
+        Set<String> pods, @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> stopped) {
 
     private static final int SCHEMA = 1;
 
@@ -62,7 +63,7 @@ public record AssignmentJson(int schema, String group, String name, String key, 
                 assignment.config().map(VotingConfigJson::of).orElse(null), assignment.withdrawn(),
                 assignment.epochToSeal(),
                 new TreeMap<>(assignment.settledEpochs()),
-                new TreeSet<>(assignment.pods()));
+                new TreeSet<>(assignment.pods()), new TreeSet<>(assignment.stoppedPods()));
     }
 
     /** @throws IllegalArgumentException if the text is malformed or incomplete, or has an unsupported schema */
@@ -88,6 +89,7 @@ public record AssignmentJson(int schema, String group, String name, String key, 
                 Optional.ofNullable(config).map(VotingConfigJson::toConfig), withdrawn, sealed,
                 Objects.requireNonNullElse(settled, Map.of()), pods,
                 owners.stream().filter(o -> o.pairKey() != null)
-                        .collect(Collectors.toMap(Owner::member, Owner::pairKey)));
+                        .collect(Collectors.toMap(Owner::member, Owner::pairKey)),
+                Objects.requireNonNullElse(stopped, Set.of()));
     }
 }

@@ -7,6 +7,7 @@ import io.quorate.core.agents.AgentReport;
 import io.quorate.core.agents.VoteHealth;
 import io.quorate.core.record.VotingRecord;
 import io.quorate.core.state.AgentObservations;
+import io.quorate.core.state.NodeStorage;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
 import io.quorate.json.Json;
@@ -33,12 +34,20 @@ import java.util.stream.Collectors;
  * @param withoutPairKeys the UIDs of the groups whose stored assignment has no pair keys; null if the agent's version does not
  *     support pair keys
  * @param health null for an agent of 0.2.0 or earlier
+ * @param storage null if there is nothing to report
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record SyncRequest(long number, String address, int port, @JsonProperty("known") String knownVersion,
         List<GroupState> groups,
         @JsonProperty("trouble") String error, @JsonInclude(JsonInclude.Include.NON_NULL) Set<String> withoutPairKeys,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @JsonIgnoreProperties(ignoreUnknown = true) VoteHealth health) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @JsonIgnoreProperties(ignoreUnknown = true) VoteHealth health,
+        NodeStorageJson storage) {
+
+    /** Creates a request that says nothing about the node's storage. */
+    public SyncRequest(long number, String address, int port, String knownVersion, List<GroupState> groups,
+            String error, Set<String> withoutPairKeys, VoteHealth health) {
+        this(number, address, port, knownVersion, groups, error, withoutPairKeys, health, null);
+    }
 
     /** Creates a request that says nothing about the health of the votes. */
     public SyncRequest(long number, String address, int port, String knownVersion, List<GroupState> groups,
@@ -127,7 +136,12 @@ public record SyncRequest(long number, String address, int port, @JsonProperty("
     }
 
     public SyncRequest withError(String newError) {
-        return new SyncRequest(number, address, port, knownVersion, groups, newError, withoutPairKeys, health);
+        return new SyncRequest(number, address, port, knownVersion, groups, newError, withoutPairKeys, health, storage);
+    }
+
+    public SyncRequest withStorage(NodeStorage next) {
+        return new SyncRequest(number, address, port, knownVersion, groups, error, withoutPairKeys, health,
+                next.equals(NodeStorage.NONE) ? null : NodeStorageJson.of(next));
     }
 
     /** @throws IllegalArgumentException if the address or port is invalid */
@@ -135,6 +149,7 @@ public record SyncRequest(long number, String address, int port, @JsonProperty("
         return new AgentReport(new Member(node, number), new InetSocketAddress(InetAddress.ofLiteral(address), port),
                 receivedAt, Objects.requireNonNullElse(error, ""), Optional.ofNullable(withoutPairKeys),
                 groups.stream().collect(Collectors.toMap(GroupState::uid, GroupState::toReport, (_, last) -> last)),
-                Objects.requireNonNullElse(health, VoteHealth.NONE));
+                Objects.requireNonNullElse(health, VoteHealth.NONE),
+                storage == null ? NodeStorage.NONE : storage.toStorage());
     }
 }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import java.util.Collection;
 import java.util.List;
@@ -59,18 +60,21 @@ public final class ObjectTrimmer {
 
     /** Keeps the fields that matter for scheduling and shared storage, and drops those that describe how the containers run. */
     private static void trimFields(PodSpec spec) {
-        spec.setVolumes(spec.getVolumes().stream().filter(v -> !UnsharedVolumes.isUnshared(v)).toList());
+        spec.setVolumes(spec.getVolumes().stream().filter(v -> !UnsharedVolumes.isUnshared(v, spec)).toList());
         Stream.of(spec.getInitContainers(), spec.getContainers()).flatMap(List::stream)
-                .forEach(ObjectTrimmer::trimFields);
+                .forEach(container -> trimFields(container, spec.getVolumes()));
     }
 
-    private static void trimFields(Container container) {
+    private static void trimFields(Container container, List<Volume> volumes) {
         container.setEnv(List.of());
         container.setEnvFrom(List.of());
         container.setCommand(List.of());
         container.setArgs(List.of());
         container.setPorts(container.getPorts().stream().filter(p -> p.getHostPort() != null).toList());
-        container.setVolumeMounts(container.getVolumeMounts().stream().filter(AgentCsiDriver::isAgentMount).toList());
+        container.setVolumeMounts(container.getVolumeMounts().stream()
+                .filter(mount -> AgentCsiDriver.isAgentMount(mount)
+                        || volumes.stream().anyMatch(v -> UnsharedVolumes.isWritable(mount, v)))
+                .toList());
         container.setLivenessProbe(null);
         container.setReadinessProbe(null);
         container.setStartupProbe(null);

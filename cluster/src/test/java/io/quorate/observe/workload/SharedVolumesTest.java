@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
+import io.quorate.core.state.FreezeLimits.SharedVolume;
 import io.quorate.fixture.Manifests;
 import io.quorate.port.client.KubernetesApi;
 import java.util.Map;
@@ -22,7 +23,7 @@ class SharedVolumesTest {
     KubernetesClient client;
 
     /** Reads the pod as the operator does, which trims its unshared inline volumes. */
-    private Map<String, String> shared(SharedVolumes volumes, String volume) {
+    private Map<String, SharedVolume> shared(SharedVolumes volumes, String volume) {
         client.resource(Manifests.read("""
                 apiVersion: v1
                 kind: Pod
@@ -76,8 +77,10 @@ class SharedVolumesTest {
     void a_volume_of_a_driver_that_is_not_listed_is_shared_and_the_reason_names_the_driver() {
         createClaim("ReadWriteOnce", "csi: {driver: disk.example.com, volumeHandle: v}");
 
-        assertThat(shared(SharedVolumes.DEFAULT, "persistentVolumeClaim: {claimName: data}").values()).containsExactly(
-                "volume data uses the CSI driver disk.example.com, which the chart value fencing.exclusiveDrivers does not list");
+        assertThat(shared(SharedVolumes.DEFAULT, "persistentVolumeClaim: {claimName: data}").values())
+                .containsExactly(new SharedVolume(
+                        "volume data uses the CSI driver disk.example.com, which the chart value fencing.exclusiveDrivers does not list",
+                        true));
     }
 
     @ParameterizedTest

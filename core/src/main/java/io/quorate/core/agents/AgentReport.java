@@ -2,6 +2,7 @@ package io.quorate.core.agents;
 
 import io.quorate.core.record.VotingRecord;
 import io.quorate.core.state.AgentObservations;
+import io.quorate.core.state.NodeStorage;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
 import java.net.InetSocketAddress;
@@ -18,7 +19,7 @@ import java.util.Set;
  * @param groups by UID
  */
 public record AgentReport(Member member, InetSocketAddress address, Duration receivedAt, String error,
-        Optional<Set<String>> withoutPairKeys, Map<String, Group> groups, VoteHealth health) {
+        Optional<Set<String>> withoutPairKeys, Map<String, Group> groups, VoteHealth health, NodeStorage storage) {
 
     public record Group(long epoch, boolean leaseHeld, Optional<Boolean> reachesMajority, String votedFor,
             long sealedEpoch, int thaws, AgentObservations.Pods pods) {

@@ -8,7 +8,9 @@ import io.quorate.core.record.VotingRecord;
 import io.quorate.core.state.AgentObservations;
 import io.quorate.core.state.AgentObservations.Pods;
 import io.quorate.core.state.AgentObservations.Seal;
+import io.quorate.core.state.NodeStorage;
 import io.quorate.core.state.QuorumLease;
+import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
 import java.time.Duration;
@@ -22,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the latest reports show about one group, given its record. The active node is the one that the latest claim names. */
-public record GroupReports(String uid, GroupRecord record, LatestReports latest) {
+public record GroupReports(String uid, GroupRecord record, WatchRequest watch, LatestReports latest) {
 
     public Set<String> ownersAndActiveNode() {
         return Stream.concat(record.owners().stream(), activeNode().stream()).collect(Collectors.toSet());
@@ -39,6 +41,23 @@ public record GroupReports(String uid, GroupRecord record, LatestReports latest)
     /** Returns the config that the active node reports for the current epoch. */
     public Optional<VotingConfig> reportedConfig() {
         return activeReport().flatMap(Group::config).filter(config -> config.epoch() == record.epoch());
+    }
+
+    /**
+     * Returns the timing for a new epoch. It has the watchdog only if the group needs one and the active node's agent has one. What is
+     * unknown stays as in the previous config, because each change takes a new epoch.
+     */
+    public LeaseTiming timing(LeaseTiming configured, Optional<VotingConfig> previous) {
+        var had = previous.filter(VotingConfig::hasWatchdog).isPresent();
+        return watch.needed().orElse(had)
+                && activeAgent().map(agent -> agent.storage().watchdog().isPresent()).orElse(had)
+                        ? configured
+                        : configured.withoutWatchdog();
+    }
+
+    NodeStorage storage() {
+        return activeAgent().map(agent -> agent.storage().of(pod -> record.instance(pod).isPresent()))
+                .orElse(NodeStorage.UNREPORTED);
     }
 
     boolean isClaimCurrent() { return record.claim().filter(claim -> claim.epoch() == record.epoch()).isPresent(); }

@@ -76,7 +76,8 @@ public record GroupVotes(Optional<VotingConfig> configToSeal, Optional<Duration>
         var availability = new AgentObservations.Availability(Map.copyOf(unavailable),
                 timing.isPresent() && unavailable.isEmpty(), isolations(group, isolated).keySet());
         return new AgentObservations(availability, group.pods(), VoterSelection.observe(declared, group, peers, timing),
-                group.lease(free, isolated.isPresent()), group.seal(configToSeal, lastVoteAt(group, free)));
+                group.lease(free, isolated.isPresent()), group.seal(configToSeal, lastVoteAt(group, free)),
+                group.storage());
     }
 
     private Optional<Duration> freeSince(GroupReports group) {

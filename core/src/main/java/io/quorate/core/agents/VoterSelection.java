@@ -48,7 +48,8 @@ public final class VoterSelection {
         var record = group.record();
         var latest = group.latest();
         var current = group.reportedConfig().filter(_ -> group.isClaimCurrent());
-        var fresh = timing.flatMap(t -> freshConfig(declared, record, latest.byNode(), current, t));
+        var fresh = timing
+                .flatMap(t -> freshConfig(declared, record, latest.byNode(), current, group.timing(t, current)));
         var withdrawal = current.filter(config -> timing.isEmpty() || peers.isWithdrawn(config))
                 .map(_ -> timing.isEmpty() ? Withdrawal.LEAVING : Withdrawal.PEERS_UNREACHABLE);
         var canUseVotes = record.withoutVotes()

@@ -303,13 +303,13 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
     /**
      * Whether its node halts an instance once that has lost its votes, and the group accepts this as proof. What a stopped process has
      * written may still be on its way to its volumes: where another node could write there meanwhile, or
-     * nobody knows its volumes any more, the group has to say so.
+     * nobody knows its volumes any more, the group has to say so, unless {@link LateWrites} rules that out.
      */
     public boolean guarded(Instance instance) {
         var limits = state.surroundings().freezeLimits();
         return record.guards(instance) && limits.stopsProcessesOf(instance.podUid())
                 && (declared().accepts(Evidence.Kind.SelfFenced) || !declared().fencing().named()
-                        && pod(instance).isPresent() && !limits.sharedVolumes().containsKey(instance.podUid()));
+                        && pod(instance).isPresent() && LateWrites.endWithLease(this, instance));
     }
 
     private boolean halted(Instance instance, Optional<VotingConfig> licence) {

@@ -1,5 +1,6 @@
 package io.quorate.core.proof;
 
+import io.quorate.core.owners.LateWrites;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Instance;
@@ -36,6 +37,11 @@ public final class Remedies {
                     + " operator.kubeletManagers wrote that status. Find the manager with `kubectl -n "
                     + s.declared().namespace() + " get pod " + instance.pod()
                     + " -o yaml --show-managed-fields`, and add it to that value.";
+        }
+        if (s.online(node) && LateWrites.awaitsUnmount(s, instance)) {
+            return why + "The pod has terminated, but the agent on " + node
+                    + " has not reported that its volumes are unmounted."
+                    + " Check that agent, the kubelet and the storage driver, or power off " + node + ".";
         }
         if (Fencing.overdue(s, instance) && s.online(node)) {
             return why + "The pod has not stopped although " + node

@@ -1,5 +1,6 @@
 package io.quorate.core.proof;
 
+import io.quorate.core.owners.LateWrites;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.GroupRecord;
@@ -103,7 +104,8 @@ public final class Settlement {
         }
         var node = s.node(instance.node());
         // A kubelet's word is worth something only if it is the kubelet of the machine that the instance ran on.
-        if (pod.filter(StopProof::shows).isPresent() && node.filter(n -> same(n, instance)).isPresent()) {
+        if (pod.filter(StopProof::shows).isPresent() && node.filter(n -> same(n, instance)).isPresent()
+                && !LateWrites.awaitsUnmount(s, instance)) {
             return instance.stopped(proof(s, Evidence.Kind.StopProof, ""));
         }
         // All that follows leaves the kubelet out of account: it would start again at its next boot what is not deleted.
@@ -118,12 +120,14 @@ public final class Settlement {
 
     /**
      * Returns whether a kubelet that has outlived the votes still has time to stop the pod, in case agent and guard are both dead. An
-     * agent that has sealed is alive. A kubelet that fell silent before it started any container has nothing to stop.
+     * agent that has sealed is alive. A kubelet that fell silent before it started any container has nothing to stop, and a watchdog
+     * needs neither process.
      */
     private static boolean awaitsKubelet(Situation s, Instance instance) {
         var started = s.pod(instance).filter(p -> Lists.any(p.containers(), ObservedContainer::everStarted))
                 .isPresent();
-        return !s.state().agents().lease().sealedByHolder() && s.outlives(instance.node())
+        return !s.state().agents().lease().sealedByHolder() && !LateWrites.isWatched(s, instance)
+                && s.outlives(instance.node())
                 && (started || !s.silent(instance.node())) && hasTimeToStop(s, instance);
     }
 

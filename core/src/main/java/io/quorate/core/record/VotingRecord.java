@@ -19,11 +19,16 @@ import java.util.stream.Stream;
  * @param previousConfigs the configs of earlier epochs under which these pods may still run, while the group's voters change
  */
 public record VotingRecord(long epoch, Optional<VotingConfig> config, Set<String> pods,
-        List<VotingConfig> previousConfigs) {
+        List<VotingConfig> previousConfigs, VolumeRecord volumes) {
 
     public VotingRecord {
         pods = Set.copyOf(pods);
         previousConfigs = List.copyOf(previousConfigs);
+    }
+
+    public VotingRecord(long epoch, Optional<VotingConfig> config, Set<String> pods,
+            List<VotingConfig> previousConfigs) {
+        this(epoch, config, pods, previousConfigs, VolumeRecord.NONE);
     }
 
     public VotingRecord(long epoch, Optional<VotingConfig> config, Set<String> pods) {
@@ -40,6 +45,15 @@ public record VotingRecord(long epoch, Optional<VotingConfig> config, Set<String
     /** Returns whether the instance's cgroup is frozen when the lease expires. */
     public boolean guards(Instance instance) {
         return epoch == instance.epoch() && pods.contains(instance.podUid());
+    }
+
+    public VotingRecord with(VolumeRecord next) {
+        return new VotingRecord(epoch, config, pods, previousConfigs, next);
+    }
+
+    /** Returns whether every config under which the pods may run leaves time for a reset. */
+    public boolean hasWatchdog() {
+        return !isWithdrawn() && configs().stream().allMatch(VotingConfig::hasWatchdog);
     }
 
     /** Returns every config under which the pods may run, the latest first. */

@@ -104,8 +104,10 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
         var risks = successor.isEmpty()
                 ? List.<NextPods.Risk>of()
                 : FailoverRisks.of(s, node, s.state().node(successor));
-        var start = "If " + node.name() + " fails, the group " + (risks.isEmpty() ? "starts on " : "tries ") + successor
-                + " once " + proof + ".";
+        var start = Sentences.join(
+                "If " + node.name() + " fails, the group " + (risks.isEmpty() ? "starts on " : "tries ") + successor
+                        + " once " + proof + ".",
+                StorageAdvice.reset(s, node.name()));
         if (!risks.isEmpty()) {
             return TYPE.unknown(risks.getFirst().reason(),
                     Sentences.join(start, Sentences.join(risks.stream().map(NextPods.Risk::message).toList())));
@@ -121,7 +123,7 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
                 && agents.pods().unguarded().isEmpty() && !s.record().withoutVotes()
                 && s.state().surroundings().freezeLimits().runtimeClasses().isEmpty()
                 && s.list().size() >= VotingConfig.MIN_VOTERS
-                && Lists.any(s.record().unsettled(), i -> !s.record().guards(i));
+                && Lists.any(s.record().unsettled(), i -> !s.record().guards(i) || StorageAdvice.awaitsWatchdog(s, i));
     }
 
     /** Returns the remedies for a group that needs both of its two nodes, or an empty text for any other group. */
@@ -158,12 +160,9 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
                     + Collections.min(limits.runtimeClasses().values())
                     + ", and freezing its cgroup may not stop a sandbox.";
         }
-        if (Lists.any(s.record().unsettled(), i -> s.record().guards(i) && !s.guarded(i))) {
-            return " Or add SelfFenced to spec.fencing.evidence" + limits.sharedVolumes().values().stream()
-                    .sorted().findFirst()
-                    .map(why -> ", if delayed writes from the old node cannot harm your data. They are possible because "
-                            + why + ".")
-                    .orElse(", so that the agents can prove the stop.");
+        var unaccepted = Lists.find(s.record().unsettled(), i -> s.record().guards(i) && !s.guarded(i));
+        if (unaccepted.isPresent()) {
+            return StorageAdvice.remedy(s, unaccepted.get());
         }
         if (!agents.unavailable().isEmpty()) {
             return " Or repair the agent on " + String.join(", ", new TreeSet<>(agents.unavailable().keySet()))

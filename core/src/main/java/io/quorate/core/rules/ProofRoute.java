@@ -1,5 +1,6 @@
 package io.quorate.core.rules;
 
+import io.quorate.core.owners.LateWrites;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.proof.Fencing;
 import io.quorate.core.record.Evidence;
@@ -70,7 +71,8 @@ public enum ProofRoute {
         var down = s.isDown(node.name());
         return switch (this) {
             case NEVER_BOUND -> s.revocable(instance);
-            case KUBELET -> kubeletMayReport(s, instance) && (s.online(node.name()) || hasLostOnlyItsAgent(s, node));
+            case KUBELET -> kubeletMayReport(s, instance) && (s.online(node.name()) || hasLostOnlyItsAgent(s, node)
+                    || isBackFromReset(s, instance, node));
             case IMPAIRED_KUBELET -> kubeletMayReport(s, instance) && !s.online(node.name()) && !down;
             case REVOCATION -> Revocation.applies(s, node) && !Revocation.isStuck(s, node);
             case SEAL -> s.lost(node.name())
@@ -93,6 +95,11 @@ public enum ProofRoute {
 
     private static boolean kubeletMayReport(Situation s, Instance instance) {
         return s.pod(instance).isPresent() && !s.replaced(instance) && !Fencing.overdue(s, instance);
+    }
+
+    /** The kubelet of a node that reboots quickly is back before the agent, and a seal no longer proves anything there. */
+    private static boolean isBackFromReset(Situation s, Instance instance, ObservedNode node) {
+        return LateWrites.wasWatchedBeforeReboot(s, instance) && !s.silent(node.name());
     }
 
     /** The kubelet has outlived the votes by so long that the node is neither losing power nor just returning. */

@@ -1,9 +1,11 @@
 package io.quorate.core.rules;
 
+import io.quorate.core.owners.LateWrites;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.reason.Reason;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
+import io.quorate.core.record.VolumeRecord;
 import io.quorate.core.record.VotingRecord;
 import io.quorate.core.state.AgentObservations;
 import io.quorate.core.step.Change;
@@ -58,7 +60,10 @@ final class VotingRecordUpdates {
                         + s.state().agents().voters().withdrawal().map(VotingRecordUpdates::describe)
                                 .orElse("the agent on its node no longer guards its pods."))
                 : new Step.WriteRecord(next, Change.Votes,
-                        "Self-fencing is active: the agent stops the group's pods if their node loses its votes.");
+                        "Self-fencing is active: the agent stops the group's pods if their node loses its votes."
+                                + (next.mandate().filter(voting -> !voting.volumes().watched().isEmpty()).isPresent()
+                                        ? " The node's watchdog is armed."
+                                        : ""));
     }
 
     private static String describe(AgentObservations.Withdrawal why) {
@@ -90,9 +95,10 @@ final class VotingRecordUpdates {
                 .orElse(List.of());
         var unchanged = pods.equals(recordedPods) && confirmed.equals(recorded)
                 && previousConfigs.equals(recorded.map(VotingRecord::previousConfigs).orElse(List.of()));
-        return unchanged
-                ? record
-                : record.under(new VotingRecord(reported.epoch(), reported.config(), pods, previousConfigs));
+        var volumes = recorded.map(VotingRecord::volumes).orElse(VolumeRecord.NONE).of(pods);
+        var next = new VotingRecord(reported.epoch(), reported.config(), pods, previousConfigs, volumes);
+        var nextVolumes = VolumeRecordUpdates.next(s, next);
+        return unchanged && nextVolumes.equals(volumes) ? record : record.under(next.with(nextVolumes));
     }
 
     /** Returns whether the pod has never been bound, can be frozen, and cannot start before the agent has admitted it. */
@@ -105,20 +111,28 @@ final class VotingRecordUpdates {
     }
 
     /**
-     * Returns why a gated pod waits for its agent to confirm the voting config. If its node is lost meanwhile, the closed gate proves
+     * Returns why a gated pod waits for its agent to confirm the voting config, and to arm the watchdog if the config has one. If its node is lost meanwhile, the closed gate proves
      * that it never ran. The wait lasts long enough to detect such a node, and the pod then starts without being recorded.
      */
     static Optional<Refusal> awaitedConfirmation(Situation s, Instance instance) {
         var record = s.record();
         var deadline = instance.since().plus(s.state().grace()).plus(s.state().downAfter());
         var waits = s.state().agents().voters().freshConfig().isPresent() && !record.withoutVotes()
-                && needsAdmission(s, instance) && !record.guards(instance);
+                && needsAdmission(s, instance) && (!record.guards(instance) || awaitsWatchdog(s, instance));
         return waits && deadline.isAfter(s.state().now())
                 ? Optional.of(Refusal.until("Start of " + instance.resource(), Reason.Waiting,
                         instance.pod() + " waits until the agent on " + instance.node()
-                                + " has confirmed the group's voters.",
+                                + (record.guards(instance)
+                                        ? " has armed the node's watchdog."
+                                        : " has confirmed the group's voters."),
                         deadline))
                 : Optional.empty();
+    }
+
+    /** The kubelet mounts the pod's other volumes without waiting for the agent. */
+    private static boolean awaitsWatchdog(Situation s, Instance instance) {
+        return LateWrites.usesWatchdog(s, instance) && !LateWrites.isWatched(s, instance)
+                && s.state().agents().storage().obstacle(instance.podUid()).isEmpty();
     }
 
     /**
@@ -131,7 +145,7 @@ final class VotingRecordUpdates {
                 .filter(voting -> agents.pods().guarded().filter(g -> g.config().equals(voting.config())).isPresent())
                 .flatMap(voting -> agents.voters().freshConfig().map(fresh -> new VotingRecord(next.epoch(),
                         Optional.of(new VotingConfig(next.epoch(), fresh.voters(), fresh.timing())), voting.pods(),
-                        voting.configs())))
+                        voting.configs(), voting.volumes())))
                 .map(next::under).orElse(next);
     }
 }

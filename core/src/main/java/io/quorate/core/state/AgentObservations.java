@@ -7,14 +7,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the latest reports of its agents mean for a group. It contains no running time, and any change triggers a reconciliation. */
-public record AgentObservations(Availability availability, Pods pods, Voters voters, QuorumLease lease, Seal seal) {
+/**
+ * What the latest reports of its agents mean for a group. It contains no running time, and any change triggers a reconciliation.
+ *
+ * @param storage of the active node
+ */
+public record AgentObservations(Availability availability, Pods pods, Voters voters, QuorumLease lease, Seal seal,
+        NodeStorage storage) {
 
     /** The value in an installation without agents. */
     public static final AgentObservations NONE = new AgentObservations(new Availability(Map.of(), false, Set.of()),
             new Pods(Optional.empty(), Set.of(), Set.of(), Set.of(), Set.of()),
             new Voters(Optional.empty(), false, Optional.empty(), 0), new QuorumLease.Unknown(),
-            new Seal(false, false, false, Map.of(), Optional.empty()));
+            new Seal(false, false, false, Map.of(), Optional.empty()), NodeStorage.NONE);
 
     /**
      * @param unavailable the error of each node whose agent cannot serve the group; empty text if it has not synced recently
@@ -68,6 +73,6 @@ public record AgentObservations(Availability availability, Pods pods, Voters vot
     public AgentObservations withUnavailableAgents(Map<String, String> next) {
         return new AgentObservations(
                 new Availability(Map.copyOf(next), availability.complete(), availability.isolatedNodes()), pods, voters,
-                lease, seal);
+                lease, seal, storage);
     }
 }

@@ -38,6 +38,11 @@ public interface Agents {
         return Duration.ZERO;
     }
 
+    /** Returns whether groups with shared volumes get a watchdog, so that their volumes matter before they have votes. */
+    default boolean offersWatchdog() {
+        return false;
+    }
+
     Presence presence(String node);
 
     /** Returns the highest epoch of the group that any agent reports, or empty until all agents have had time to connect. */

@@ -38,7 +38,8 @@ public record LeaseTiming(Duration hold, Duration lock, Optional<Duration> watch
     public LeaseTiming {
         if (lock.minus(resetTime(watchdog)).compareTo(hold) < 0) {
             throw new IllegalArgumentException("The lease timing is rejected because its lock time " + lock
-                    + " is shorter than its hold time " + hold + watchdog.map(_ -> " and the watchdog's reset").orElse(""));
+                    + " is shorter than its hold time " + hold
+                    + watchdog.map(_ -> " and the watchdog's reset").orElse(""));
         }
     }
 
@@ -68,7 +69,8 @@ public record LeaseTiming(Duration hold, Duration lock, Optional<Duration> watch
         var longer = withoutWatchdog().lock.plus(resetTime(Optional.of(timeout)));
         if (longer.compareTo(MAX_LOCK) > 0) {
             throw new IllegalArgumentException(value + "too long for an agent.hold of " + hold.toMillis()
-                    + "ms. Shorten it, or set agent.hold to at most " + hold.plus(MAX_LOCK).minus(longer).toSeconds() + "s");
+                    + "ms. Shorten it, or set agent.hold to at most " + hold.plus(MAX_LOCK).minus(longer).toSeconds()
+                    + "s");
         }
         return new LeaseTiming(hold, longer, Optional.of(timeout));
     }
