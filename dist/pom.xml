@@ -402,6 +402,7 @@
                 <argument>-XX:-AOTAdapterCaching</argument>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-Xint</argument>
+                <argument>--enable-native-access=ALL-UNNAMED</argument>
                 <argument>-cp</argument>
                 <argument>${image}/quorate-guard.jar</argument>
                 <argument>io.quorate.agent.GuardRehearsal</argument>

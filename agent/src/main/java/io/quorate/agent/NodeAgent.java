@@ -10,16 +10,24 @@ import io.quorate.agent.pods.PodSupervisor;
 import io.quorate.agent.pods.ReleasedPodStore;
 import io.quorate.agent.sync.AssignmentStore;
 import io.quorate.agent.sync.OperatorClient;
+import io.quorate.agent.volumes.NetworkMounts;
 import io.quorate.agent.vote.VoterStateStore;
 import io.quorate.agent.vote.VotingService;
+import io.quorate.agent.watchdog.VolumeWatches;
+import io.quorate.agent.watchdog.WatchFiles;
+import io.quorate.agent.watchdog.WatchSupervisor;
+import io.quorate.core.state.NodeStorage;
 import io.quorate.wire.Assignment;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +41,8 @@ final class NodeAgent implements AutoCloseable {
 
     private final AssignmentStore assignments;
     private final VotingService voting;
+    private final VolumeWatches watches;
+    private final NetworkMounts networkMounts;
     private final PodSupervisor pods;
     private final CsiNodeServer csiServer;
     private final Kubelet kubelet;
@@ -52,12 +62,20 @@ final class NodeAgent implements AutoCloseable {
      */
     NodeAgent(Settings settings) throws IOException {
         var stateDirectory = settings.stateDirectory();
-        voting = new VotingService(VoterStateStore.open(stateDirectory, settings.node()), BootClock::uptime,
-                settings.address());
+        var watchFiles = settings.watchDirectory().isPresent()
+                ? Optional.of(new WatchFiles(settings.watchDirectory().get()))
+                : Optional.<WatchFiles>empty();
+        try (var _ = watchFiles.isPresent() ? watchFiles.get().nextAgentLock().lock() : null) {
+            voting = new VotingService(VoterStateStore.open(stateDirectory, settings.node()), BootClock::uptime,
+                    settings.address());
+        }
         assignments = new AssignmentStore(stateDirectory.resolve("duties"));
         var host = Host.current(settings.cgroupRoot());
+        watches = watchFiles.<VolumeWatches>map(files -> new WatchSupervisor(files, voting, host))
+                .orElse(VolumeWatches.NONE);
+        networkMounts = new NetworkMounts(host, Path.of("/proc"));
         pods = new PodSupervisor(voting, new PermitStore(settings.permitDirectory(), LOG::error),
-                new ReleasedPodStore(stateDirectory.resolve("released")), host);
+                new ReleasedPodStore(stateDirectory.resolve("released")), watches, host);
         applyAssignments();
         pods.expectRestarts();
         var _ = scheduler.scheduleWithFixedDelay(loggingFailures("run a voting round", this::runRound), 0, 1,
@@ -72,10 +90,17 @@ final class NodeAgent implements AutoCloseable {
         kubelet = new Kubelet(settings.kubeletDirectory());
         operator = Optional.of(settings.operator()).filter(urls -> !urls.isEmpty())
                 .map(urls -> new OperatorClient(urls, settings.identityDirectory().resolve("token"),
-                        settings.identityDirectory().resolve("ca.crt"), voting, pods, assignments, () -> {
+                        settings.identityDirectory().resolve("ca.crt"), voting, pods, this::storage, assignments,
+                        () -> {
                             runRound();
                             voting.sealEpochs();
                         }));
+    }
+
+    private NodeStorage storage() {
+        networkMounts.refresh(voting.assignments().stream().flatMap(assignment -> assignment.pods().stream())
+                .collect(Collectors.toSet()));
+        return networkMounts.addTo(watches.report());
     }
 
     /** Catches a task's failures, because the scheduler never runs a task again once it has thrown. */
@@ -134,7 +159,8 @@ final class NodeAgent implements AutoCloseable {
      *
      * <ul>
      * <li>A successor process is waiting for the state directory, as in a rolling update. The agent exits and the successor renews the
-     * permits.
+     * permits. If the successor lacks this watchdog, the agent first requests permanent votes for the watched groups, so that the guard
+     * may disarm it.
      * <li>The kubelet has stopped too, so the node may be powering off. The agent keeps renewing its expiring leases until the pods have
      * terminated, so that their groups can then fail over.
      * <li>The kubelet is running and no successor appears, so the DaemonSet is being removed. The agent requests permanent votes for its
@@ -153,11 +179,13 @@ final class NodeAgent implements AutoCloseable {
         while (!voting.hasSuccessor() && !kubelet.isRunning() && !pods.runningGroups().isEmpty()) {
             Thread.sleep(SHUTDOWN_POLL_INTERVAL);
         }
-        if (kubelet.isRunning()) {
-            voting.requestPermanentVotes(pods.runningGroups());
+        if (kubelet.isRunning() && !canHandOver()) {
+            voting.requestPermanentVotes(voting.hasSuccessor() ? Set.of() : pods.runningGroups());
+            voting.requestPermanentVotes(watches.groups());
         }
         var votingDeadline = BootClock.uptime().plus(third.multipliedBy(2));
-        while (!voting.hasSuccessor() && kubelet.isRunning() && (pods.hasExpiringPermits() || voting.hasExpiringGrant())
+        while (!canHandOver() && kubelet.isRunning()
+                && (pods.hasExpiringPermits() || voting.hasExpiringGrant() || !watches.groups().isEmpty())
                 && BootClock.uptime().compareTo(votingDeadline) < 0) {
             Thread.sleep(SHUTDOWN_POLL_INTERVAL);
         }
@@ -172,6 +200,8 @@ final class NodeAgent implements AutoCloseable {
         voting.announceRollback();
         close();
     }
+
+    private boolean canHandOver() throws IOException { return voting.hasSuccessor() && watches.canHandOver(); }
 
     @Override
     public void close() throws IOException {

@@ -25,11 +25,13 @@ import java.util.stream.Stream;
  * @param cgroupRoot the mount point of the cgroup file system
  * @param operator the URLs of the operator's endpoint for agents, the preferred one first; if empty, the agent uses only the assignments that are already stored
  * @param identityDirectory the directory with the service account token and the operator's CA bundle
+ * @param watchDirectory a directory on a memory file system, shared with the guard; empty without a watchdog
  * @param shutdownTimeout how long the agent keeps running after SIGTERM if no successor process appears
  */
 record Settings(String node, InetSocketAddress address, Path stateDirectory, Path permitDirectory,
         Path kubeletDirectory,
-        Path cgroupRoot, List<URI> operator, Path identityDirectory, Duration shutdownTimeout) {
+        Path cgroupRoot, List<URI> operator, Path identityDirectory, Optional<Path> watchDirectory,
+        Duration shutdownTimeout) {
 
     /**
      * Reads the environment variables {@code QUORATE_*}.
@@ -48,6 +50,8 @@ record Settings(String node, InetSocketAddress address, Path stateDirectory, Pat
                 Optional.ofNullable(env.get("QUORATE_OPERATOR")).map(url -> operatorUrls(operatorUrl(url), env))
                         .orElse(List.of()),
                 directory(env, "QUORATE_IDENTITY", "/var/run/secrets/quorate"),
+                Optional.of("QUORATE_WATCHES").filter(env::containsKey)
+                        .map(name -> directory(env, name, "/run/quorate-watchdog")),
                 Duration.ofSeconds(number(env, "QUORATE_PATIENCE", "30", 86_400)));
     }
 

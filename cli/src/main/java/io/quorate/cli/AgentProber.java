@@ -20,11 +20,15 @@ final class AgentProber {
 
     private AgentProber() {}
 
-    /** Returns the addresses that have not answered any of several probes within the timeout. */
-    static Set<InetSocketAddress> unreachable(Collection<InetSocketAddress> agents, Duration timeout)
+    /**
+     * Returns the addresses that have not answered any of several probes within the timeout.
+     *
+     * @param watchdog whether only agents with a usable watchdog are to answer
+     */
+    static Set<InetSocketAddress> unreachable(Collection<InetSocketAddress> agents, boolean watchdog, Duration timeout)
             throws IOException {
         var silent = new HashSet<>(agents);
-        var probe = new ReachabilityProbe(new SecureRandom().nextLong());
+        var probe = new ReachabilityProbe(new SecureRandom().nextLong(), watchdog);
         try (var socket = new DatagramSocket()) {
             socket.setSoTimeout((int) timeout.dividedBy(ROUNDS).toMillis());
             for (var round = 0; round < ROUNDS && !silent.isEmpty(); round++) {

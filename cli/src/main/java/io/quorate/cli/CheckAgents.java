@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -13,9 +14,9 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Checks that every agent answers on its UDP port. {@code helm test} runs this command in the network of a node. */
+/** Checks that every agent answers on its UDP port, and has a usable watchdog if it is to have one. {@code helm test} runs this command in the network of a node. */
 @Command(name = "check-agents", mixinStandardHelpOptions = true, description = {
-        "Check that the agent of every node answers on its UDP port. Run this on a node, as helm test does."})
+        "Check that the agent of every node answers on its UDP port, and can use its watchdog if one is set. Run this on a node, as helm test does."})
 final class CheckAgents extends Subcommand implements Callable<Integer> {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -27,17 +28,20 @@ final class CheckAgents extends Subcommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         var agents = new TreeMap<String, InetSocketAddress>();
+        var withWatchdog = new TreeMap<String, InetSocketAddress>();
         try (var client = parent.client()) {
             for (var pod : client.pods().inNamespace(operator.name()).withLabel("app.kubernetes.io/name", "quorate")
                     .withLabel("app.kubernetes.io/component", "agent").list().getItems()) {
                 address(pod).ifPresent(address -> agents.put(pod.getSpec().getNodeName(), address));
+                variable(pod, "QUORATE_WATCHES").flatMap(_ -> address(pod))
+                        .ifPresent(address -> withWatchdog.put(pod.getSpec().getNodeName(), address));
             }
         }
         if (agents.isEmpty()) {
             throw new IllegalStateException("No agent is running in namespace " + operator.name()
                     + "; see why with kubectl describe daemonset quorate-agent -n " + operator.name());
         }
-        var silent = AgentProber.unreachable(agents.values(), TIMEOUT);
+        var silent = AgentProber.unreachable(agents.values(), false, TIMEOUT);
         var failed = agents.entrySet().stream().filter(agent -> silent.contains(agent.getValue())).toList();
         if (!failed.isEmpty()) {
             throw new IllegalStateException(failed.size() + " of " + agents.size()
@@ -49,7 +53,22 @@ final class CheckAgents extends Subcommand implements Callable<Integer> {
                     + "; check that these agents are running, and allow the port between the nodes or change agent.port");
         }
         spec.commandLine().getOut().println("All " + agents.size() + " agents answer on their UDP port");
+        if (!withWatchdog.isEmpty()) {
+            checkWatchdogs(withWatchdog);
+        }
         return 0;
+    }
+
+    private void checkWatchdogs(Map<String, InetSocketAddress> agents) throws IOException {
+        var silent = AgentProber.unreachable(agents.values(), true, TIMEOUT);
+        var failed = agents.keySet().stream().filter(node -> silent.contains(agents.get(node))).toList();
+        if (!failed.isEmpty()) {
+            throw new IllegalStateException(failed.size() + " of " + agents.size() + " nodes have no usable watchdog: "
+                    + failed.stream().limit(MAX_NODES_SHOWN).collect(Collectors.joining(", "))
+                    + "; groups with shared volumes need a fence there; see why with kubectl logs -n " + operator.name()
+                    + " -l app.kubernetes.io/component=agent -c guard --prefix");
+        }
+        spec.commandLine().getOut().println("All " + agents.size() + " nodes have a usable watchdog");
     }
 
     /** Empty until the kubelet has accepted the pod. */

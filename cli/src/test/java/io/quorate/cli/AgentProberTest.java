@@ -25,10 +25,10 @@ class AgentProberTest {
                 var datagram = ByteBuffer.allocate(ReachabilityProbe.BYTES);
                 agent.receive(datagram);
                 var source = agent.receive(datagram.clear());
-                return agent.send(ReachabilityProbe.replyTo(datagram.flip()).orElseThrow(), source);
+                return agent.send(ReachabilityProbe.read(datagram.flip()).orElseThrow().reply(), source);
             });
 
-            assertThat(AgentProber.unreachable(List.of((InetSocketAddress) agent.getLocalAddress()),
+            assertThat(AgentProber.unreachable(List.of((InetSocketAddress) agent.getLocalAddress()), false,
                     Duration.ofSeconds(10))).isEmpty();
         }
     }
@@ -38,7 +38,8 @@ class AgentProberTest {
         try (var agent = DatagramChannel.open().bind(LOOPBACK)) {
             var address = (InetSocketAddress) agent.getLocalAddress();
 
-            assertThat(AgentProber.unreachable(List.of(address), Duration.ofMillis(100))).containsExactly(address);
+            assertThat(AgentProber.unreachable(List.of(address), false, Duration.ofMillis(100)))
+                    .containsExactly(address);
         }
     }
 }

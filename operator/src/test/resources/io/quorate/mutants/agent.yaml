@@ -4,9 +4,9 @@
 - {rule: "agent: a container without processes is thawed", file: agent/freeze/Cgroup.java, find: "frozen && cgroup.isPopulated()", replace: "frozen"}
 - {rule: "agent: a pod is killed on a kernel without cgroup.kill", file: agent/freeze/Cgroup.java, find: "Files.exists(directory.resolve(KILL_FILE))", replace: "true"}
 - {rule: "agent: a deeper cgroup does not replace the one of the kubelet", file: agent/freeze/CgroupSearch.java, find: "found.putIfAbsent(podUid, cgroup)", replace: "found.put(podUid, cgroup)"}
-- {rule: "agent: a permit is replaced by a rename", file: agent/freeze/PermitStore.java, find: "directory.resolve(podUid + ownTemporarySuffix)", replace: "file"}
-- {rule: "agent: a renewal does not recreate a removed permit", file: agent/freeze/PermitStore.java, find: "Files.exists(directory.resolve(podUid))", replace: "true"}
-- {rule: "agent: a pod with an unreadable permit is still enforced", file: agent/freeze/PermitStore.java, find: "permits.put(podUid, Optional.empty());", replace: ""}
+- {rule: "agent: a permit is replaced by a rename", file: agent/host/PodFiles.java, find: "directory.resolve(podUid + ownTemporarySuffix)", replace: "file"}
+- {rule: "agent: a renewal does not recreate a removed permit", file: agent/freeze/PermitStore.java, find: "files.contains(podUid)", replace: "true"}
+- {rule: "agent: a pod with an unreadable permit is still enforced", file: agent/host/PodFiles.java, find: "values.put(podUid, Optional.empty());", replace: ""}
 - {rule: "agent: a pod without a valid permit has its cgroup frozen", file: agent/freeze/PodFreezer.java, find: "cgroup.freeze();", replace: ""}
 - {rule: "agent: a permit expires", file: agent/freeze/PodFreezer.java, find: "p.isValid(bootId, uptime.get())", replace: "p.isValid(bootId, uptime.get().multipliedBy(0))"}
 - {rule: "agent: a permit from an earlier boot is invalid", file: agent/freeze/PodFreezer.java, find: "p.isValid(bootId, uptime.get())", replace: "p.isValid(p.bootId(), uptime.get())"}

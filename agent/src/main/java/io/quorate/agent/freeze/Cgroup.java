@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +40,15 @@ public sealed interface Cgroup {
 
     /** Kills all processes of a frozen cgroup. */
     void kill() throws IOException;
+
+    /** Returns the ID of a process in each container that has any. The caller must be in the host's PID namespace. */
+    default List<Long> oneProcessPerContainer() throws IOException {
+        var pids = new ArrayList<Long>();
+        for (var container : CgroupSearch.children(directory())) {
+            processIds(container).stream().min(Long::compare).ifPresent(pids::add);
+        }
+        return pids;
+    }
 
     /**
      * Finds the cgroups of several pods in one search.

@@ -7,6 +7,7 @@ import io.quorate.agent.freeze.PermitStore;
 import io.quorate.agent.freeze.PodFreezer;
 import io.quorate.agent.host.Host;
 import io.quorate.agent.vote.VotingService;
+import io.quorate.agent.watchdog.VolumeWatches;
 import io.quorate.wire.Assignment;
 import io.quorate.wire.Permit;
 import java.io.IOException;
@@ -45,6 +46,7 @@ public final class PodSupervisor implements StartGate {
     private final VotingService voting;
     private final PermitStore permits;
     private final ReleasedPodStore releasedPods;
+    private final VolumeWatches watches;
     private final PodFreezer freezer;
     private final ContainerExits exits;
     /** The permits as last read from the store, by pod UID. */
@@ -60,6 +62,12 @@ public final class PodSupervisor implements StartGate {
     private volatile Optional<Duration> cgroupMissingAt = Optional.empty();
 
     public PodSupervisor(VotingService voting, PermitStore permits, ReleasedPodStore releasedPods, Host host) {
+        this(voting, permits, releasedPods, VolumeWatches.NONE, host);
+    }
+
+    public PodSupervisor(VotingService voting, PermitStore permits, ReleasedPodStore releasedPods,
+            VolumeWatches watches, Host host) {
+        this.watches = watches;
         this.voting = voting;
         this.permits = permits;
         this.releasedPods = releasedPods;
@@ -70,12 +78,13 @@ public final class PodSupervisor implements StartGate {
         exits = new ContainerExits(host);
     }
 
-    /** Renews the permits, releases the leases of groups that have left, and freezes or thaws cgroups. Runs twice a second. */
+    /** Renews the permits and watches, releases the leases of groups that have left, and freezes or thaws cgroups. Runs twice a second. */
     public void reconcile() {
         try {
             lastRead = permits.readAll();
             renewed = new TreeMap<>(lastRead);
             renewed.replaceAll(this::renew);
+            watches.renew();
             releaseUnusedLeases(lastRead);
         } catch (IOException | RuntimeException e) {
             LOG.error("Cannot renew the permits; enforcing the permits that were read last: {}", e.toString());
@@ -173,6 +182,9 @@ public final class PodSupervisor implements StartGate {
      * @param deleted true if the group was deleted, false if it continues without this node
      */
     public void removeGroup(String groupUid, boolean deleted) throws IOException {
+        if (deleted) {
+            watches.release(groupUid);
+        }
         for (var pod : permits.readAll().entrySet()) {
             var permit = pod.getValue().filter(p -> p.groupUid().equals(groupUid) && !p.revoked());
             if (permit.isPresent()) {
@@ -222,9 +234,9 @@ public final class PodSupervisor implements StartGate {
                 voting.hasPermanentLease(assignment.groupUid()));
     }
 
-    /** Releases the lease of each group that is no longer assigned to run here and has no pod left on this node. */
-    private void releaseUnusedLeases(Map<String, Optional<Permit>> podPermits) {
-        var groupsWithPods = new HashSet<String>();
+    /** Releases the lease of each group that is no longer assigned to run here and has no pod or watch left on this node. */
+    private void releaseUnusedLeases(Map<String, Optional<Permit>> podPermits) throws IOException {
+        var groupsWithPods = new HashSet<>(watches.groups());
         podPermits.values().forEach(p -> groupsWithPods.add(p.map(Permit::groupUid).orElse(UNKNOWN_GROUP)));
         for (var assignment : voting.assignments()) {
             var unassigned = assignment.config().isEmpty() && assignment.pods().isEmpty();

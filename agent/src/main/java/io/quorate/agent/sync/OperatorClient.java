@@ -4,6 +4,7 @@ import io.quorate.agent.host.AtomicFile;
 import io.quorate.agent.host.BootClock;
 import io.quorate.agent.pods.PodSupervisor;
 import io.quorate.agent.vote.VotingService;
+import io.quorate.core.state.NodeStorage;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
 import io.quorate.json.Json;
@@ -29,6 +30,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +50,7 @@ public final class OperatorClient implements AutoCloseable {
     private final VotingService voting;
     private final PodSupervisor pods;
     private final AssignmentStore assignments;
+    private final Supplier<NodeStorage> storage;
     private final Runnable onSync;
     private final SyncPace pace = new SyncPace(BootClock::uptime);
     private final Thread thread;
@@ -66,10 +69,12 @@ public final class OperatorClient implements AutoCloseable {
      * @param operator the preferred URL of the operator's Service, and optionally a fallback
      * @param tokenFile the service account token from which the operator learns this agent's node; the kubelet rotates it
      * @param caBundle the CA certificates that the operator's certificate must chain to; the kubelet updates this file too
+     * @param storage is called only on the thread of this client
      * @param onSync runs after each response has been persisted in {@code assignments}
      */
     public OperatorClient(List<URI> operator, Path tokenFile, Path caBundle, VotingService voting, PodSupervisor pods,
-            AssignmentStore assignments, Runnable onSync) {
+            Supplier<NodeStorage> storage, AssignmentStore assignments, Runnable onSync) {
+        this.storage = storage;
         this.pods = pods;
         this.onSync = onSync;
         endpoints = new OperatorEndpoints(operator);
@@ -207,7 +212,7 @@ public final class OperatorClient implements AutoCloseable {
                 error.orElse(null),
                 voting.assignments().stream().filter(a -> a.pairKeys().size() < a.peers().size() - 1)
                         .map(Assignment::groupUid).collect(Collectors.toSet()),
-                voting.health(sentAt, error.isPresent() && voterError.isEmpty()));
+                voting.health(sentAt, error.isPresent() && voterError.isEmpty())).withStorage(storage.get());
     }
 
     private void trackActivity(Set<SyncRequest.GroupState> groups) {

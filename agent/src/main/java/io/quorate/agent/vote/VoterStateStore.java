@@ -1,17 +1,16 @@
 package io.quorate.agent.vote;
 
 import io.quorate.agent.host.AtomicFile;
+import io.quorate.agent.host.LockFile;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VoterState;
 import io.quorate.json.Json;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Map;
@@ -82,14 +81,12 @@ public final class VoterStateStore implements AutoCloseable {
     public static VoterStateStore open(Path directory, String node) throws IOException {
         Files.createDirectories(directory,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY)));
-        var directoryLock = openLockFile(directory, "lock");
+        FileChannel directoryLock;
+        try (var _ = new LockFile(directory.resolve(PAIR_KEYS_LOCK_FILE)).lock();
+                var _ = new LockFile(directory.resolve(SUCCESSOR_LOCK_FILE)).lock()) {
+            directoryLock = new LockFile(directory.resolve("lock")).lock();
+        }
         try {
-            try (var pairKeysLock = openLockFile(directory, PAIR_KEYS_LOCK_FILE);
-                    var successorLock = openLockFile(directory, SUCCESSOR_LOCK_FILE)) {
-                pairKeysLock.lock();
-                successorLock.lock();
-                directoryLock.lock();
-            }
             var stateDirectory = directory.resolve("state");
             try {
                 return new VoterStateStore(stateDirectory, directoryLock, node);
@@ -107,10 +104,6 @@ public final class VoterStateStore implements AutoCloseable {
         }
     }
 
-    private static FileChannel openLockFile(Path directory, String name) throws IOException {
-        return FileChannel.open(directory.resolve(name), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    }
-
     /** Returns whether another process is waiting in {@link #open}. */
     boolean hasSuccessor() throws IOException {
         return isLocked(SUCCESSOR_LOCK_FILE);
@@ -122,11 +115,7 @@ public final class VoterStateStore implements AutoCloseable {
     }
 
     private boolean isLocked(String name) throws IOException {
-        try (var file = openLockFile(stateDirectory.getParent(), name); var lock = file.tryLock()) {
-            return lock == null;
-        } catch (OverlappingFileLockException _) {
-            return true;
-        }
+        return new LockFile(stateDirectory.resolveSibling(name)).isLocked();
     }
 
     Path directory() { return stateDirectory; }

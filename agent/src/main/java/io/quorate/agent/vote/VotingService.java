@@ -62,6 +62,7 @@ public final class VotingService implements AutoCloseable {
     private final DatagramChannel channel;
     private final InetSocketAddress address;
     private final Thread listener;
+    private volatile boolean watchdogUsable;
     /** Starts at a random value, so that a response to a request from before a restart matches no new request. */
     private final AtomicLong requestIds = new AtomicLong(new SecureRandom().nextLong());
     private final long nonceBase = new SecureRandom().nextLong();
@@ -106,6 +107,11 @@ public final class VotingService implements AutoCloseable {
     public Member self() { return store.self(); }
 
     public InetSocketAddress address() { return address; }
+
+    /** Sets whether probes that ask for a usable watchdog are answered. */
+    public void setWatchdogUsable(boolean usable) {
+        watchdogUsable = usable;
+    }
 
     /** Returns why votes cannot be persisted, or empty if they can. */
     public Optional<String> problem() {
@@ -342,11 +348,11 @@ public final class VotingService implements AutoCloseable {
         while (channel.isOpen()) {
             try {
                 var source = channel.receive(datagram.clear());
-                var probeReply = ReachabilityProbe.replyTo(datagram.flip());
-                if (probeReply.isPresent()) {
-                    channel.send(probeReply.get(), source);
-                } else {
+                var probe = ReachabilityProbe.read(datagram.flip());
+                if (probe.isEmpty()) {
                     codec.decode(datagram).ifPresent(this::onPacket);
+                } else if (!probe.get().watchdog() || watchdogUsable) {
+                    channel.send(probe.get().reply(), source);
                 }
             } catch (ClosedChannelException _) {
                 return;

@@ -62,7 +62,8 @@ class ReleasedPacketsTest {
     @Test
     void a_reachability_probe_is_sent_and_answered_identically() throws IOException {
         assertThat(new ReachabilityProbe(42).request()).isEqualTo(datagram("probe-request"));
-        assertThat(ReachabilityProbe.replyTo(datagram("probe-request"))).contains(datagram("probe-reply"));
+        assertThat(ReachabilityProbe.read(datagram("probe-request")).map(ReachabilityProbe::reply))
+                .contains(datagram("probe-reply"));
     }
 
     private static VotePacketCodec codec(String... keys) {

@@ -10,6 +10,7 @@ import io.quorate.agent.pods.PodSupervisor;
 import io.quorate.agent.pods.ReleasedPodStore;
 import io.quorate.agent.vote.VoterStateStore;
 import io.quorate.agent.vote.VotingService;
+import io.quorate.core.state.NodeStorage;
 import io.quorate.core.voting.LeaseTiming;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VotingConfig;
@@ -100,7 +101,7 @@ class OperatorClientTest {
                     new ReleasedPodStore(dir.resolve("released")), new Host(dir, "boot-1",
                             BootClock::uptime));
             try (var _ = new OperatorClient(List.of(URI.create("https://localhost:" + server.port() + "/agents")),
-                    dir.resolve("token"), dir.resolve("ca.crt"), voting, pods,
+                    dir.resolve("token"), dir.resolve("ca.crt"), voting, pods, () -> NodeStorage.NONE,
                     new AssignmentStore(dir.resolve("duties")),
                     () -> {})) {
                 Awaitility.await("no error is reported")
@@ -145,7 +146,7 @@ class OperatorClientTest {
                     new ReleasedPodStore(dir.resolve("released")), new Host(dir, "boot-1",
                             now::get));
             try (var _ = new OperatorClient(List.of(URI.create("https://localhost:" + server.port() + "/agents")),
-                    dir.resolve("token"), dir.resolve("ca.crt"), voter, pods,
+                    dir.resolve("token"), dir.resolve("ca.crt"), voter, pods, () -> NodeStorage.NONE,
                     new AssignmentStore(dir.resolve("duties")),
                     () -> {})) {
                 Awaitility.await("the long poll is pending").until(() -> requests.get() == 1);

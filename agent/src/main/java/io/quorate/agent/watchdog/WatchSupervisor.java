@@ -1,0 +1,118 @@
+package io.quorate.agent.watchdog;
+
+import io.quorate.agent.host.Host;
+import io.quorate.agent.vote.VotingService;
+import io.quorate.core.state.NodeStorage;
+import io.quorate.wire.Assignment;
+import io.quorate.wire.Watch;
+import io.quorate.wire.WatchRenewal;
+import io.quorate.wire.WatchStatus;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Keeps the files of the watches up to date. {@link WatchRenewal} decides what they contain. */
+public final class WatchSupervisor implements VolumeWatches {
+
+    private final WatchFiles files;
+    private final VotingService voting;
+    private final Host host;
+    /** The deleted groups whose assignment has not been removed yet. They must get no new watch. */
+    private final Set<String> releasedGroups = new HashSet<>();
+
+    public WatchSupervisor(WatchFiles files, VotingService voting, Host host) {
+        this.files = files;
+        this.voting = voting;
+        this.host = host;
+    }
+
+    @Override
+    public synchronized void renew() throws IOException {
+        voting.setWatchdogUsable(files.deviceProblem().isEmpty());
+        releasedGroups.removeIf(groupUid -> voting.assignment(groupUid).isEmpty());
+        var previous = files.readWatches();
+        var statuses = files.readStatuses();
+        var next = new HashMap<String, Watch>();
+        previous.forEach((pod, watch) -> watch.flatMap(w -> next(pod, w,
+                statuses.getOrDefault(pod, Optional.empty())
+                        .filter(status -> status.phase() == WatchStatus.Phase.UNMOUNTED).isPresent()))
+                .ifPresent(w -> next.put(pod, w)));
+        for (var assignment : voting.assignments()) {
+            if (!releasedGroups.contains(assignment.groupUid())) {
+                assignment.pods().forEach(
+                        pod -> renewal(assignment).first(pod).ifPresent(watch -> next.putIfAbsent(pod, watch)));
+            }
+        }
+        for (var pod : previous.keySet()) {
+            if (next.containsKey(pod)) {
+                write(pod, next.remove(pod), previous.get(pod));
+            } else {
+                files.watches.remove(pod);
+            }
+        }
+        // New files come last: if the file system is full, only they fail.
+        for (var watch : next.entrySet()) {
+            write(watch.getKey(), watch.getValue(), Optional.empty());
+        }
+    }
+
+    private Optional<Watch> next(String pod, Watch previous, boolean unmounted) {
+        var assignment = voting.assignment(previous.permit().groupUid());
+        return assignment.isPresent()
+                ? renewal(assignment.get()).next(pod, previous, unmounted)
+                : Optional.of(previous.abandoned()).filter(_ -> !unmounted);
+    }
+
+    private WatchRenewal renewal(Assignment assignment) {
+        return new WatchRenewal(assignment, voting.leaseHolder(assignment.groupUid()),
+                voting.hasPermanentLease(assignment.groupUid()),
+                host.bootId(), host.uptime().get());
+    }
+
+    private void write(String pod, Watch watch, Optional<Watch> stored) throws IOException {
+        if (!stored.equals(Optional.of(watch))) {
+            files.watches.put(pod, watch.format());
+        }
+    }
+
+    @Override
+    public synchronized Set<String> groups() throws IOException {
+        return files.readWatches().values().stream().flatMap(Optional::stream).map(watch -> watch.permit().groupUid())
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public synchronized void release(String groupUid) throws IOException {
+        releasedGroups.add(groupUid);
+        for (var watch : files.readWatches().entrySet()) {
+            if (watch.getValue().map(Watch::permit)
+                    .filter(permit -> permit.groupUid().equals(groupUid)
+                            && permit.isValid(host.bootId(), host.uptime().get()))
+                    .isPresent()) {
+                files.watches.remove(watch.getKey());
+            }
+        }
+    }
+
+    @Override
+    public boolean canHandOver() throws IOException {
+        return groups().isEmpty() || files.nextAgentLock().isLocked();
+    }
+
+    @Override
+    public NodeStorage report() {
+        var pods = new HashMap<String, NodeStorage.Pod>();
+        try {
+            // A status outlives its watch for a moment, and says nothing then.
+            files.readStatuses().forEach((pod, status) -> status.filter(_ -> files.watches.contains(pod))
+                    .ifPresent(s -> pods.put(pod, s.report())));
+            return new NodeStorage(Optional.of(files.deviceProblem()), Map.of(), pods);
+        } catch (IOException e) {
+            return new NodeStorage(Optional.of("the agent cannot read the guard's files: " + e), Map.of(), Map.of());
+        }
+    }
+}
