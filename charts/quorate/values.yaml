@@ -74,6 +74,14 @@ agent:
   leaving: false
   # The longest time that a node keeps running its groups after it has lost contact with the other nodes, from 3s to 30s.
   hold: 6s
+  # Lets groups on Ceph, NFS, iSCSI and other shared storage fail over without a fence. A node that loses its votes kills such a group's
+  # pods and flushes their volumes, and is RESET if that does not finish in time. The guard becomes a privileged container. Read
+  # docs/storage.md before you set it.
+  watchdog:
+    # The watchdog device on every node, for example /dev/watchdog. No other program may use it. If empty, no node is ever reset.
+    device: ""
+    # From 5s to 10s. The failover of such a group takes 2.4 times this much longer.
+    timeout: 5s
   # The UDP port on which agents vote. Firewalls must allow it between the nodes. 0 means 7412, or 9412 for a new installation on
   # OpenShift, which opens that port by default.
   port: 0

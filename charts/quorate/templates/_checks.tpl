@@ -45,6 +45,18 @@
 {{- end }}
 {{- if include "quorate.agent" . }}
 {{- include "quorate.duration" (list "agent.hold" .Values.agent.hold 3 "3s" 30 "30s") }}
+{{- with include "quorate.watchdogDevice" . }}
+{{- if or (not (regexMatch "^(/[A-Za-z0-9_-][A-Za-z0-9._-]*)+$" .)) (gt (len .) 200) }}
+{{- fail (printf "agent.watchdog.device: %q is not a valid absolute path; use a path such as /dev/watchdog" .) }}
+{{- end }}
+{{- $timeout := include "quorate.watchdogTimeout" $ }}
+{{- include "quorate.duration" (list "agent.watchdog.timeout" $timeout 5 "5s" 10 "10s") }}
+{{- /* The hold, 2s, and 26/11 of the timeout must fit into the longest lock, 32s. */}}
+{{- $longest := div (sub 330 (mul 26 (include "quorate.seconds" $timeout))) 11 }}
+{{- if gt (int (include "quorate.seconds" $.Values.agent.hold)) $longest }}
+{{- fail (printf "agent.hold: %q is too long for an agent.watchdog.timeout of %s; use at most %ds" (toString $.Values.agent.hold) $timeout $longest) }}
+{{- end }}
+{{- end }}
 {{- range $field := list "folder" "kubeletFolder" }}
 {{- $folder := index $.Values.agent $field }}
 {{- if not (or (regexMatch "^(/[A-Za-z0-9._-]+)+/?$" $folder) (and (eq $field "kubeletFolder") (not $folder))) }}
@@ -70,11 +82,16 @@
 {{- if or (not $value) (not (regexMatch "^([0-9]{1,4}h)?([0-9]{1,4}m)?([0-9]{1,4}s)?$" $value)) }}
 {{- fail (printf "%s: %q is not a valid duration; use a value such as 20s or 1m30s" $field $value) }}
 {{- end }}
-{{- $hours := regexFind "[0-9]+h" $value | trimSuffix "h" | int }}
-{{- $minutes := regexFind "[0-9]+m" $value | trimSuffix "m" | int }}
-{{- $seconds := regexFind "[0-9]+s" $value | trimSuffix "s" | int }}
-{{- $all := add (mul $hours 3600) (mul $minutes 60) $seconds }}
+{{- $all := include "quorate.seconds" $value | int }}
 {{- if or (lt $all (int (index . 2))) (gt $all (int (index . 4))) }}
 {{- fail (printf "%s: %q is out of range; it must be from %s to %s" $field $value (index . 3) (index . 5)) }}
 {{- end }}
+{{- end }}
+
+{{/* Converts a valid duration to seconds. */}}
+{{- define "quorate.seconds" -}}
+{{- $hours := regexFind "[0-9]+h" . | trimSuffix "h" | int }}
+{{- $minutes := regexFind "[0-9]+m" . | trimSuffix "m" | int }}
+{{- $seconds := regexFind "[0-9]+s" . | trimSuffix "s" | int }}
+{{- add (mul $hours 3600) (mul $minutes 60) $seconds }}
 {{- end }}

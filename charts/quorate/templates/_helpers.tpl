@@ -155,6 +155,18 @@ imagePullSecrets: {{- toYaml . | nindent 0 }}
 {{- define "quorate.freezerMounts" -}}
 - {name: permits, mountPath: /run/quorate}
 - {name: control-groups, mountPath: /host/cgroup}
+{{- if include "quorate.watchdogDevice" . }}
+- {name: watches, mountPath: /run/quorate-watchdog}
+{{- end }}
+{{- end }}
+
+{{/* Empty without a watchdog. The values that --reuse-values keeps from an earlier release have no agent.watchdog. */}}
+{{- define "quorate.watchdogDevice" -}}
+{{- dig "watchdog" "device" "" .Values.agent }}
+{{- end }}
+
+{{- define "quorate.watchdogTimeout" -}}
+{{- dig "watchdog" "timeout" "5s" .Values.agent }}
 {{- end }}
 
 {{/* Match condition: a gated pod must not name a node; quorate-gate-required rejects a pod that does. A pod with an epoch

@@ -1,6 +1,7 @@
 {{- if include "quorate.agent" . }}
 {{- $agent := .Values.agent }}
 {{- $kubelet := include "quorate.kubeletFolder" . }}
+{{- $watchdog := include "quorate.watchdogDevice" . }}
 {{- $least := dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL") "add" (list "KILL")) | toYaml }}
 # The agent on each node lets a group's pods run only while a majority of the group's nodes vote for that node.
 apiVersion: apps/v1
@@ -72,6 +73,10 @@ spec:
           value: {{ $agent.operatorURL | default (printf "https://quorate-agents.%s.svc" .Release.Namespace) }}/agents
         - name: QUORATE_KUBELET_FOLDER
           value: {{ $kubelet }}
+        {{- if $watchdog }}
+        - name: QUORATE_WATCHES
+          value: /run/quorate-watchdog
+        {{- end }}
         - name: QUORATE_CONTROL_GROUPS
           value: /host/cgroup
         - name: QUORATE_LOG_FORMAT
@@ -93,7 +98,11 @@ spec:
         {{- include "quorate.freezerMounts" . | nindent 8 }}
       - name: guard # freezes the cgroups of pods whose permit has expired, even if the agent hangs or crashes
         {{- include "quorate.image" . | nindent 8 }}
+        {{- if $watchdog }}
+        securityContext: {privileged: true, readOnlyRootFilesystem: true} # to open the watchdog, and to shut file systems down
+        {{- else }}
         securityContext: {{- $least | nindent 10 }}
+        {{- end }}
         command:
         {{- include "quorate.smallJava" "guard" | nindent 8 }}
         - -Xint # the guard does too little work to need the JIT compiler
@@ -101,10 +110,15 @@ spec:
         - -Xms1m
         - -Xmn512k
         - -Xmx4m
+        - --enable-native-access=ALL-UNNAMED
         - -cp
         - /quorate/quorate-guard.jar
         - io.quorate.agent.Guard
+        {{- if $watchdog }}
+        args: [/run/quorate, /host/cgroup, /run/quorate-watchdog, {{ $kubelet }}, {{ $watchdog }}, {{ include "quorate.watchdogTimeout" . | include "quorate.seconds" | quote }}]
+        {{- else }}
         args: [/run/quorate, /host/cgroup]
+        {{- end }}
         env:
         - name: QUORATE_LOG_LEVEL
           value: {{ $agent.logLevel | default "info" }}
@@ -112,7 +126,16 @@ spec:
         resources: {{- toYaml $agent.guardResources | nindent 10 }}
         volumeMounts:
         {{- include "quorate.freezerMounts" . | nindent 8 }}
+        {{- if $watchdog }}
+        - {name: kubelet, mountPath: {{ $kubelet }}, mountPropagation: HostToContainer}
+        {{- end }}
       volumes:
+      {{- if $watchdog }}
+      - name: watches # one directory per device, so that a guard hands over only to one with the same device
+        hostPath: {path: /run/quorate-watchdog/{{ replace "/" "_" $watchdog }}, type: DirectoryOrCreate}
+      - name: kubelet # the guard flushes the volumes that the kubelet has mounted
+        hostPath: {path: {{ $kubelet }}, type: Directory}
+      {{- end }}
       - name: home # the node's votes must survive a reboot
         hostPath: {path: {{ $agent.folder }}, type: DirectoryOrCreate}
       - name: permits

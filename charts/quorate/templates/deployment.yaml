@@ -66,6 +66,10 @@ spec:
           value: {{ .Values.agent.leaving | default false | quote }}
         - name: QUORATE_AGENT_HOLD
           value: {{ .Values.agent.hold | quote }}
+        {{- if include "quorate.watchdogDevice" . }}
+        - name: QUORATE_AGENT_WATCHDOG_TIMEOUT
+          value: {{ include "quorate.watchdogTimeout" . | quote }}
+        {{- end }}
         {{- with .Values.agent.operatorURL }}
         - name: QUORATE_AGENT_HOST
           value: {{ (urlParse .).hostname | quote }}
