@@ -202,8 +202,18 @@ final class Invariants {
         return before.mandate().filter(m -> m.pods().contains(pod)).flatMap(VotingRecord::config)
                 .filter(l -> around.testimony().lease().sealedConfig().filter(l::equals).isPresent()).isPresent()
                 && !around.freezeLimits().runtimeClasses().containsKey(pod)
-                && (!around.freezeLimits().sharedVolumes().containsKey(pod) && !state.declared().fencing().named()
-                        || state.declared().accepts(Evidence.Kind.SelfFenced));
+                && (writesNothingLate(pod) && !state.declared().fencing().named() || state.declared().accepts(Evidence.Kind.SelfFenced));
+    }
+
+    /** A shared volume is safe only if the lock of every config covers a reset, and the node has not booted since it armed its watchdog. */
+    private boolean writesNothingLate(String pod) {
+        var voting = before.mandate().orElseThrow();
+        var instance = before.instance(pod).orElseThrow();
+        var node = state.node(instance.node());
+        var watched = voting.configs().stream().allMatch(config -> config.timing().watchdog().isPresent())
+                && (node.exists() ? node.machine() : instance.machine()).bootId().equals(voting.volumes().watched().get(pod));
+        return !voting.volumes().networkPaths().containsKey(pod)
+                && (watched || !state.surroundings().freezeLimits().sharedVolumes().containsKey(pod));
     }
 
     private void gate(ObservedPod pod, String node, long epoch) {

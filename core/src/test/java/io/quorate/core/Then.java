@@ -119,6 +119,10 @@ final class Then {
         };
     }
 
+    private static List<String> entries(Map<String, String> byPod) {
+        return byPod.entrySet().stream().map(entry -> entry.getKey() + ": " + entry.getValue()).sorted().toList();
+    }
+
     private static Map<String, Object> record(GroupRecord record, String why) {
         var step = new LinkedHashMap<String, Object>();
         step.put("write group record", why);
@@ -133,6 +137,10 @@ final class Then {
                 : "halt " + m.pods().stream().sorted().toList()
                         + m.previousConfigs().stream().map(cfg -> ", also under epoch " + cfg.epoch())
                                 .collect(Collectors.joining())));
+        record.mandate().map(m -> m.volumes()).ifPresent(volumes -> {
+            put(step, "watched", entries(volumes.watched()));
+            put(step, "network paths", entries(volumes.networkPaths()));
+        });
         put(step, "failures", record.failures().stream().map(f -> f.resource() + " on " + f.node() + ": "
                 + f.times().size() + " since " + f.times().getFirst()).toList());
         put(step, "avoided",

@@ -10,7 +10,7 @@ conditions:
   Exclusive: TRUE NoOtherInstance — No other instance can be running.
   Suspended: FALSE Quorate
   Stalled: FALSE NoPersonNeeded
-  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node. Or add SelfFenced to spec.fencing.evidence, if delayed writes from the old node cannot harm your data. They are possible because volume data has the access mode ReadWriteMany."
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node. Or set the chart value agent.watchdog.device, so that the node flushes the volumes or is reset. Or add SelfFenced to spec.fencing.evidence, if delayed writes from the old node cannot harm your data. They are possible because volume data has the access mode ReadWriteMany."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"

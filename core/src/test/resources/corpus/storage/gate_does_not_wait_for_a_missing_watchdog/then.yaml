@@ -1,0 +1,19 @@
+steps:
+  - open db-0 for n202 under epoch 1: the node is claimed under epoch 1
+verdict: YES — The group has 3 of 3 owners online and needs 2.
+active: "n202, epoch 1"
+resources:
+  - "main: db-0 Starting"
+conditions:
+  Ready: FALSE Starting — db-0 is starting on n202.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: FALSE Starting — db-0 is starting on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
+  Suspended: FALSE Quorate
+  Stalled: FALSE NoPersonNeeded
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node. Or fix what keeps the watchdog of n202 from protecting the volumes: /dev/watchdog cannot be opened. Or add SelfFenced to spec.fencing.evidence, if delayed writes from the old node cannot harm your data. They are possible because volume data has the access mode ReadWriteMany."
+votes:
+  n202: "counted, ACTIVE Claimed"
+  n208: "counted, READY Eligible"
+  n214: "counted, READY Eligible"
+look again: 15s

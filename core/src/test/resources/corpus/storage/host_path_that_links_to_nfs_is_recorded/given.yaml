@@ -1,0 +1,13 @@
+story: "The path is a symbolic link, which only the mounts of the container reveal."
+proves: [I1]
+group: {nodes: [n202, n208, n214]}
+nodes: {n202: "online, allotted 1"}
+hostPaths: {db-0: [/data]}
+record:
+  epoch: 1
+  claim: held n202
+  instances: ["db-0 on n202"]
+  votes: [db-0]
+pods: {db-0: "on n202, ready, held, epoch 1"}
+agents: [there, awaited, lease held, halts db-0]
+storage: {networkMounts: {/mnt/nas: nfs4}, pods: {db-0: {networkPath: the mount /data is a host path on nfs4}}}

@@ -1,0 +1,11 @@
+story: "The group accepts late writes."
+proves: [I6]
+group: {nodes: [n202, n208, n214], accepts: [SelfFenced]}
+nodes: {n202: "silent 60s"}
+record:
+  epoch: 1
+  claim: released n202 because NodeSilent
+  instances: ["db-0 on n202, stopping in boot 1"]
+  votes: {pods: [db-0], networkPaths: {db-0: host path /mnt/nas/db reaches the nfs4 mount /mnt/nas}}
+pods: {db-0: "on n202, held, epoch 1, deleted, running"}
+agents: [sealed]

@@ -1,0 +1,32 @@
+steps:
+  - write group record: "Evidence: db-0 on n202 is proven stopped (evidence: SelfFenced)."
+    epoch: 1
+    owners: "n202, n208, n214"
+    claim: released n202 in boot-1 because NodeSilent
+    instances:
+      - "db-0 on n202, epoch 1, stopped by SelfFenced"
+    votes: "halt [db-0]"
+    network paths:
+      - "db-0: host path /mnt/nas/db reaches the nfs4 mount /mnt/nas"
+verdict: "YES — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+active: "nowhere, epoch 1"
+resources:
+  - "main: db-0 InDoubt"
+conditions:
+  Ready: "FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats). Node n202 was declared down at 2026-11-23T11:59:00Z. Once the stop is proven, the group starts on n208. No action is needed."
+  Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
+  Active: "FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats). Node n202 was declared down at 2026-11-23T11:59:00Z. Once the stop is proven, the group starts on n208. No action is needed."
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
+  Suspended: FALSE Quorate
+  Stalled: FALSE NoPersonNeeded
+  ReadyToFailOver: FALSE NotActive — The group starts next on n208.
+votes:
+  n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+  n208: "counted, READY Eligible"
+  n214: "counted, READY Eligible"
+in doubt:
+  - "db-0 on n202, settled by StopProof, SelfFenced"
+not done:
+  - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
+  - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+look again: 15s

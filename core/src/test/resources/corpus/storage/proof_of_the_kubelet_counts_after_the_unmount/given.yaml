@@ -1,0 +1,13 @@
+story: "The agent reports that the volume is unmounted."
+proves: [I6]
+group: {nodes: [n202, n208, n214]}
+nodes: {n202: "online"}
+shared: {db-0: volume data has the access mode ReadWriteMany}
+record:
+  epoch: 1
+  claim: released n202 because Stopped
+  instances: ["db-0 on n202"]
+  votes: {pods: [db-0], watchdog: 5, watched: {db-0: boot-1}}
+pods: {db-0: "on n202, held, epoch 1, deleted, failed by kubelet"}
+agents: [lease held, watchdog 5]
+storage: {watchdog: usable, pods: {db-0: {armed: 1, boot: boot-1, unmounted: true}}}

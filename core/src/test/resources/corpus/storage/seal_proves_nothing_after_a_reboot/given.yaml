@@ -1,0 +1,12 @@
+story: "The node has booted again, and its kubelet may have mounted the volume without a watchdog."
+proves: [I1]
+group: {nodes: [n202, n208, n214]}
+nodes: {n202: "silent 60s, boot 2"}
+shared: {db-0: volume data has the access mode ReadWriteMany}
+record:
+  epoch: 1
+  claim: released n202 because NodeSilent
+  instances: ["db-0 on n202, stopping in boot 2"]
+  votes: {pods: [db-0], watchdog: 5, watched: {db-0: boot-1}}
+pods: {db-0: "on n202, held, epoch 1, deleted, running"}
+agents: [sealed, watchdog 5]

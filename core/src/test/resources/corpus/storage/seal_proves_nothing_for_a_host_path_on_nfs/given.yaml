@@ -1,0 +1,11 @@
+story: "The guard does not flush a file system of the host, so not even the watchdog helps."
+proves: [I1]
+group: {nodes: [n202, n208, n214]}
+nodes: {n202: "silent 60s"}
+record:
+  epoch: 1
+  claim: released n202 because NodeSilent
+  instances: ["db-0 on n202, stopping in boot 1"]
+  votes: {pods: [db-0], watchdog: 5, watched: {db-0: boot-1}, networkPaths: {db-0: host path /mnt/nas/db reaches the nfs4 mount /mnt/nas}}
+pods: {db-0: "on n202, held, epoch 1, deleted, running"}
+agents: [sealed, watchdog 5]

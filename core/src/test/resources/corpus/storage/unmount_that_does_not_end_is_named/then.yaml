@@ -1,0 +1,22 @@
+steps: []
+verdict: YES — The group has 3 of 3 owners online and needs 2.
+active: "nowhere, epoch 1"
+resources:
+  - "main: db-0 Stopping"
+conditions:
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (online). The pod has terminated, but the agent on n202 has not reported that its volumes are unmounted. Check that agent, the kubelet and the storage driver, or power off n202. Once the stop is proven, the group starts on n202."
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: "FALSE EvidenceMissing — db-0 may still be running on n202 (online). Once the stop is proven, the group starts on n202."
+  Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (online).
+  Suspended: FALSE Quorate
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (online). The pod has terminated, but the agent on n202 has not reported that its volumes are unmounted. Check that agent, the kubelet and the storage driver, or power off n202. Once the stop is proven, the group starts on n202."
+  ReadyToFailOver: FALSE NotActive — The group starts next on n202.
+votes:
+  n202: "counted, READY Eligible"
+  n208: "counted, READY Eligible"
+  n214: "counted, READY Eligible"
+in doubt:
+  - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested, SelfFenced"
+not done:
+  - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
+look again: 15s

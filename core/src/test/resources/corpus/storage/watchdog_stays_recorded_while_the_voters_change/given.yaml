@@ -1,0 +1,13 @@
+story: "The pod still runs under the previous epoch, whose watchdog has the same timeout."
+proves: [I1]
+group: {nodes: [n202, n208, n214]}
+nodes: {n202: "online, allotted 2"}
+shared: {db-0: volume data has the access mode ReadWriteMany}
+record:
+  epoch: 2
+  claim: held n202
+  instances: ["db-0 on n202"]
+  votes: {pods: [db-0], watchdog: 5, previous: [n202, n208, n220], previousWatchdog: 5, watched: {db-0: boot-1}}
+pods: {db-0: "on n202, ready, held, epoch 2"}
+agents: [there, awaited, confirmed, loose db-0, watchdog 5, voters n202 and n208 and n214]
+storage: {watchdog: usable, pods: {db-0: {armed: 1, boot: boot-1}}}
