@@ -35,6 +35,10 @@ public record AssignmentJson(int schema, String group, String name, String key, 
 
     private static final int SCHEMA = 1;
 
+    public AssignmentJson {
+        stopped = Objects.requireNonNullElse(stopped, Set.of());
+    }
+
     /**
      * A peer's identity and UDP endpoint.
      *
@@ -90,6 +94,6 @@ public record AssignmentJson(int schema, String group, String name, String key, 
                 Objects.requireNonNullElse(settled, Map.of()), pods,
                 owners.stream().filter(o -> o.pairKey() != null)
                         .collect(Collectors.toMap(Owner::member, Owner::pairKey)),
-                Objects.requireNonNullElse(stopped, Set.of()));
+                stopped);
     }
 }
