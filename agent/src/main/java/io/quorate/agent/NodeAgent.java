@@ -179,14 +179,13 @@ final class NodeAgent implements AutoCloseable {
         while (!voting.hasSuccessor() && !kubelet.isRunning() && !pods.runningGroups().isEmpty()) {
             Thread.sleep(SHUTDOWN_POLL_INTERVAL);
         }
-        if (kubelet.isRunning() && !canHandOver()) {
-            voting.requestPermanentVotes(voting.hasSuccessor() ? Set.of() : pods.runningGroups());
-            voting.requestPermanentVotes(watches.groups());
-        }
         var votingDeadline = BootClock.uptime().plus(third.multipliedBy(2));
         while (!canHandOver() && kubelet.isRunning()
                 && (pods.hasExpiringPermits() || voting.hasExpiringGrant() || !watches.groups().isEmpty())
                 && BootClock.uptime().compareTo(votingDeadline) < 0) {
+            // Repeated, because a group can begin here meanwhile, and a successor can disappear.
+            voting.requestPermanentVotes(voting.hasSuccessor() ? Set.of() : pods.runningGroups());
+            voting.requestPermanentVotes(watches.groups());
             Thread.sleep(SHUTDOWN_POLL_INTERVAL);
         }
         if (!voting.hasSuccessor()) {

@@ -26,6 +26,9 @@ final class GivenStorage {
     }
 
     static NodeStorage report(JsonNode storage) {
+        if (storage.asText().equals("unreported")) {
+            return NodeStorage.UNREPORTED;
+        }
         Given.only(storage, Set.of("watchdog", "networkMounts", "pods"));
         return new NodeStorage(
                 Optional.ofNullable(storage.get("watchdog")).map(state -> state.asText().replaceFirst("^usable$", "")),

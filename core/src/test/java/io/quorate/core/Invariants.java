@@ -211,7 +211,7 @@ final class Invariants {
         var instance = before.instance(pod).orElseThrow();
         var node = state.node(instance.node());
         var watched = voting.configs().stream().allMatch(config -> config.timing().watchdog().isPresent())
-                && (node.exists() ? node.machine() : instance.machine()).bootId().equals(voting.volumes().watched().get(pod));
+                && node.exists() && node.machine().bootId().equals(voting.volumes().watched().get(pod));
         return !voting.volumes().networkPaths().containsKey(pod)
                 && (watched || !state.surroundings().freezeLimits().sharedVolumes().containsKey(pod));
     }

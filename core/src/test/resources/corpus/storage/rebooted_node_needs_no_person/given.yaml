@@ -10,3 +10,4 @@ record:
   votes: {pods: [db-0], watchdog: 5, watched: {db-0: boot-1}}
 pods: {db-0: "on n202, held, epoch 1, running"}
 agents: [awaited, free, apart n202, watchdog 5]
+storage: unreported

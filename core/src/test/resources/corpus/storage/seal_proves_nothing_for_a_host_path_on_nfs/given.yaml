@@ -9,3 +9,4 @@ record:
   votes: {pods: [db-0], watchdog: 5, watched: {db-0: boot-1}, networkPaths: {db-0: host path /mnt/nas/db reaches the nfs4 mount /mnt/nas}}
 pods: {db-0: "on n202, held, epoch 1, deleted, running"}
 agents: [sealed, watchdog 5]
+storage: unreported

@@ -10,3 +10,4 @@ record:
   votes: {pods: [db-0], watchdog: 5, previous: [n202, n208, n214], watched: {db-0: boot-1}}
 pods: {db-0: "on n202, held, epoch 2, deleted, running"}
 agents: [sealed, watchdog 5]
+storage: unreported

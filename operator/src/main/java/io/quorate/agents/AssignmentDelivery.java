@@ -65,7 +65,7 @@ final class AssignmentDelivery {
 
     private static Assignment withStoppedPods(Assignment assignment, GroupReports group) {
         return assignment.config().filter(VotingConfig::hasWatchdog).isPresent()
-                ? assignment.withStoppedPods(group.watch().stoppedPods())
+                ? assignment.withStoppedPods(Set.copyOf(group.watch().stoppedPods()))
                 : assignment;
     }
 

@@ -45,7 +45,7 @@
 - {rule: "agent: the HMAC covers the sender and the echo", file: agent/vote/VotePacketCodec.java, find: "mac.update(header);", replace: ""}
 - {rule: "agent: the HMAC covers the message", file: agent/vote/VotePacketCodec.java, find: "mac.doFinal(body)", replace: "mac.doFinal()"}
 - {rule: "agent: a packet of another version is dropped", file: agent/vote/VotePacketCodec.java, find: "datagram.get() != VERSION", replace: "datagram.get() == 0"}
-- {rule: "agent: only one process uses the state directory", file: agent/vote/VoterStateStore.java, find: "directoryLock.lock();", replace: ""}
+- {rule: "agent: only one process uses the state directory", file: agent/vote/VoterStateStore.java, find: 'new LockFile(directory.resolve("lock")).lock()', replace: 'new LockFile(directory.resolve("lock" + System.nanoTime())).lock()'}
 - {rule: "agent: a closed store rejects writes", file: agent/vote/VoterStateStore.java, find: "!directoryLock.isOpen()", replace: "false"}
 - {rule: "agent: a corrupt vote file creates a new identity", file: agent/vote/VoterStateStore.java, find: "catch (RuntimeException e) {", replace: "catch (RuntimeException e) { if (!name.isEmpty()) { continue; }"}
 - {rule: "agent: the state of another node is not used", file: agent/vote/VoterStateStore.java, find: "!node.equals(member.node())", replace: "false"}
@@ -56,3 +56,33 @@
 - {rule: "agent: the nonce changes over time", file: agent/vote/VotingService.java, find: "+ uptime.get().dividedBy(NONCE_INTERVAL)", replace: ""}
 - {rule: "agent: a voter without state refuses earlier epochs", file: agent/vote/VotingService.java, find: "voter(groupUid).join(assignment.epoch());", replace: ""}
 - {rule: "agent: an assignment with an older epoch is ignored", file: agent/vote/VotingService.java, find: "assignment.epoch() < knownEpoch", replace: "false"}
+- {rule: "storage: feeding needs a valid watch or a flush", file: agent/watchdog/WatchdogFeeder.java, find: "!overdue.isEmpty()", replace: "false"}
+- {rule: "storage: a confirmation needs a valid watch", file: agent/watchdog/WatchdogFeeder.java, find: "if (pod.isValid(host)) {", replace: "if (true) {"}
+- {rule: "storage: a confirmation needs a working device", file: agent/watchdog/WatchdogFeeder.java, find: "return problem.isEmpty();", replace: "return true;"}
+- {rule: "storage: the shortest timeout applies", file: agent/watchdog/WatchdogFeeder.java, find: ".min(Duration::compareTo)", replace: ".max(Duration::compareTo)"}
+- {rule: "storage: a guard with a watch does not disarm", file: agent/watchdog/WatchdogFeeder.java, find: "pods.stream().noneMatch(pod -> pod.status().needsValidWatch())", replace: "true"}
+- {rule: "storage: a guard leaves only to a successor", file: agent/watchdog/WatchdogFeeder.java, find: "|| !files.nextGuardLock().isLocked()", replace: ""}
+- {rule: "storage: the next pod waits for the unmount of a closed volume", file: agent/watchdog/WatchdogFeeder.java, find: "other.status().isClosed()", replace: "false"}
+- {rule: "storage: an unreadable status counts as armed", file: agent/watchdog/WatchLedger.java, find: "WatchStatus.first(bootId).armedUnder(1)", replace: "WatchStatus.first(bootId)"}
+- {rule: "storage: the statuses of another boot are ignored", file: agent/watchdog/WatchLedger.java, find: "s.bootId().equals(bootId)", replace: "true"}
+- {rule: "storage: a pod that may still start is armed again", file: agent/watchdog/WatchLedger.java, find: "&& !pod.isStopped()", replace: "&& false"}
+- {rule: "storage: a pod that has not started is not flushed", file: agent/watchdog/VolumeTracker.java, find: "var problem = pod.status().phase() == Phase.WAITING", replace: "var problem = false"}
+- {rule: "storage: a killed pod never runs again", file: agent/watchdog/VolumeTracker.java, find: "if (status.isClosed()) {", replace: "if (false) {"}
+- {rule: "storage: volumes are unmounted only after the stop", file: agent/watchdog/VolumeTracker.java, find: "pod.isStopped() && volumes.areUnmounted()", replace: "volumes.areUnmounted()"}
+- {rule: "storage: a stop needs the unmount", file: agent/watchdog/VolumeTracker.java, find: "pod.isStopped() && volumes.areUnmounted()", replace: "pod.isStopped()"}
+- {rule: "storage: a flush is not repeated after a failure", file: agent/watchdog/VolumeTracker.java, find: "!flushing.contains(pod.uid()) &&", replace: ""}
+- {rule: "storage: a volume that stays mounted ends in a reset", file: agent/watchdog/VolumeTracker.java, find: "? Phase.LINGERING", replace: "? Phase.FLUSHED"}
+- {rule: "storage: the pods are killed before the flush", file: agent/watchdog/GroupFlush.java, find: "processes.exist(pod.uid())", replace: "false"}
+- {rule: "storage: the flush waits for an unmount that is under way", file: agent/watchdog/GroupFlush.java, find: "volumes.unmounting() ||", replace: ""}
+- {rule: "storage: a volume that another pod uses is not closed", file: agent/watchdog/GroupFlush.java, find: "|| volumes.whyNotFlushable().isPresent()", replace: ""}
+- {rule: "storage: only a complete flush counts", file: agent/watchdog/GroupFlush.java, find: "&& !fileSystems.flush(mount))", replace: "&& !fileSystems.flush(mount) && false)"}
+- {rule: "storage: a file system of the host is not closed", file: agent/volumes/VolumeScanner.java, find: ".filter(Mount::belongsToHost)", replace: ".filter(_ -> false)"}
+- {rule: "storage: a block volume of another pod is not closed", file: agent/volumes/VolumeScanner.java, find: "!companions.contains(user)", replace: "false"}
+- {rule: "storage: an unmount ends with the removal of its directory", file: agent/volumes/VolumeScanner.java, find: "!Files.notExists(Path.of(point), LinkOption.NOFOLLOW_LINKS)", replace: "false"}
+- {rule: "storage: a soft NFS mount is not flushed", file: agent/volumes/FileSystemFlush.java, find: "\"soft|softerr|", replace: "\""}
+- {rule: "storage: an untested file system is not flushed", file: agent/volumes/FileSystemFlush.java, find: "JOURNALED_TYPES.contains(mount.type()) && mount.isOnBlockDevice()", replace: "true"}
+- {rule: "storage: nothing is written to a device that is no watchdog", file: agent/watchdog/LinuxWatchdog.java, find: "!supportsMagicClose(opened)", replace: "false"}
+- {rule: "storage: a watchdog that cannot be stopped is not opened", file: agent/watchdog/LinuxWatchdog.java, find: "if (cannotBeStopped())", replace: "if (false)"}
+- {rule: "storage: watches are handed over only to an agent that renews them", file: agent/watchdog/WatchSupervisor.java, find: "files.nextAgentLock().isLocked()", replace: "true"}
+- {rule: "storage: an expired watch outlasts its group", file: agent/watchdog/WatchSupervisor.java, find: "&& isValid(w)", replace: ""}
+- {rule: "storage: a container reveals a linked host path", file: agent/volumes/NetworkMounts.java, find: "inspect(pod.getKey(), pod.getValue());", replace: ""}

@@ -27,3 +27,6 @@
 - {rule: a group that may run with half of its nodes has no votes, file: core/agents/VoterSelection.java, find: "&& !halfSuffices &&", replace: "&&"}
 - {rule: an owner that has not synced keeps its identity from the previous config, file: core/agents/VoterSelection.java, find: "record.mandate().flatMap(VotingRecord::config).stream(), previous.stream()", replace: "record.mandate().flatMap(VotingRecord::config).stream(), Stream.<VotingConfig>empty()"}
 - {rule: a permanent vote cannot be revoked, file: core/agents/GroupReports.java, find: "canRevokeVotes()) && obstacle(v).isEmpty()", replace: "canRevokeVotes())"}
+- {rule: "storage: a group that names its evidence risks no reset", file: core/agents/WatchRequest.java, find: "state.declared().fencing().named() ||", replace: ""}
+- {rule: "storage: only the kubelet or the record declares a pod stopped", file: core/agents/WatchRequest.java, find: ".filter(StopProof::shows)", replace: ".filter(ObservedPod::deleted)"}
+- {rule: "storage: an agent without a watchdog gets no config with one", file: core/agents/GroupReports.java, find: "agent.storage().watchdog().isPresent()", replace: "true"}

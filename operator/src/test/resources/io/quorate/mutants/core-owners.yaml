@@ -57,7 +57,7 @@
 - {rule: a kubelet that was never heard has its time, file: core/owners/Situation.java, find: "n.standing(state.grace()).unseen() && !n.heartbeat().missedFirstRenewal() ||", replace: ""}
 - {rule: only what its node halts has stopped without votes, file: core/owners/Situation.java, find: "return record.guards(instance)", replace: "return record.mandate().isPresent()"}
 - {rule: only the licence that the record tells of proves anything, file: core/owners/Situation.java, find: "record.mandate().flatMap(VotingRecord::config).equals(licence) &&", replace: ""}
-- {rule: late writes to a volume that others write have to be accepted, file: core/owners/Situation.java, find: "&& !limits.sharedVolumes().containsKey(instance.podUid())", replace: ""}
+- {rule: late writes to a volume that others write have to be accepted, file: core/owners/Situation.java, find: "&& LateWrites.endWithLease(this, instance)", replace: ""}
 - {rule: a seal proves nothing for a pod with a RuntimeClass, file: core/owners/Situation.java, find: "&& limits.stopsProcessesOf(instance.podUid())", replace: ""}
 - {rule: who asks for a fence gets no proof by votes, file: core/owners/Situation.java, find: "!declared().fencing().named()", replace: "declared().accepts(Evidence.Kind.NodeFenced)"}
 - {rule: a group is suspended once its lease is lost, file: core/owners/Situation.java, find: "state.agents().lease().held() &&", replace: ""}
@@ -90,3 +90,10 @@
 - {rule: groups that must be together and have no owner in common are told so, file: core/owners/Unsatisfiable.java, find: "return common(state, one).isEmpty()", replace: "return false"}
 - {rule: "pool: the claimed node is never replaced", file: core/owners/Vacancy.java, find: ".filter(owner -> !s.record().uses(owner.node()))", replace: ""}
 - {rule: "pool: a silent owner keeps its place for replaceAfter", file: core/owners/Vacancy.java, find: "r.since().plus(pool.replaceAfter())", replace: "r.since()"}
+- {rule: "storage: a shared volume needs the watchdog", file: core/owners/LateWrites.java, find: "(sharedVolume(s, instance).isEmpty() || isWatched(s, instance))", replace: "true"}
+- {rule: "storage: a host path on a network file system needs a fence", file: core/owners/LateWrites.java, find: "networkPath(s, instance).isEmpty() &&", replace: ""}
+- {rule: "storage: a watchdog counts only in the boot in which it was armed", file: core/owners/LateWrites.java, find: "boot.equals(watchedBoot(s, instance))", replace: "watchedBoot(s, instance).isPresent()"}
+- {rule: "storage: a watchdog counts only if every config has one", file: core/owners/LateWrites.java, find: ".filter(VotingRecord::hasWatchdog)", replace: ""}
+- {rule: "storage: only the claimed node reports an unmount", file: core/owners/LateWrites.java, find: "assigned.isPresent() &&", replace: ""}
+- {rule: "storage: a lost kubelet unmounts nothing", file: core/owners/LateWrites.java, find: "s.online(instance.node()) &&", replace: ""}
+- {rule: "storage: a watched pod whose agent is gone waits for the seal", file: core/owners/LateWrites.java, find: "(watchedBoot(s, instance).isEmpty() || agents.seal().isObstructed())", replace: "true"}

@@ -45,3 +45,4 @@
 - {rule: a kubelet that answers has its time to stop what nobody may have halted, file: core/proof/Settlement.java, find: "&& s.outlives(instance.node())", replace: "&& false"}
 - {rule: a silent kubelet has its time to stop a pod that it started, file: core/proof/Settlement.java, find: "(started ||", replace: "("}
 - {rule: a kubelet that answers has its time even if it reports no container, file: core/proof/Settlement.java, find: "|| !s.silent(instance.node()))", replace: ")"}
+- {rule: "storage: the kubelet's proof waits for the unmount", file: core/proof/Settlement.java, find: "&& !LateWrites.awaitsUnmount(s, instance)", replace: ""}

@@ -10,5 +10,6 @@
 - {rule: after a suspension the group starts as at first, file: core/record/ReleaseReason.java, find: "QuorumLost(Kind.AT_REST)", replace: "QuorumLost(Kind.LOST)"}
 - {rule: after a stop by hand the group starts as at first, file: core/record/ReleaseReason.java, find: "Stopped(Kind.AT_REST)", replace: "Stopped(Kind.LOST)"}
 - {rule: a voting record of another epoch guards nothing, file: core/record/VotingRecord.java, find: "epoch == instance.epoch() &&", replace: ""}
-- {rule: handover needs a seal of every config, file: core/record/VotingRecord.java, find: "configs().stream().allMatch(", replace: "configs().stream().anyMatch("}
+- {rule: handover needs a seal of every config, file: core/record/VotingRecord.java, find: "allMatch(cfg ->", replace: "anyMatch(cfg ->"}
 - {rule: "pool: the node of an instance in doubt is never replaced", file: core/record/GroupRecord.java, find: "|| Lists.any(unsettled(), i -> i.node().equals(node))", replace: ""}
+- {rule: "storage: a watchdog needs every config", file: core/record/VotingRecord.java, find: "allMatch(VotingConfig::hasWatchdog)", replace: "anyMatch(VotingConfig::hasWatchdog)"}

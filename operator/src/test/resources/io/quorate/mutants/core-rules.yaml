@@ -168,3 +168,13 @@
 - {rule: no failover is promised without voters that can seal, file: core/rules/ProofRoute.java, find: "&& !s.state().agents().seal().isObstructed()", replace: ""}
 - {rule: a seal that cannot complete needs a person, file: core/rules/ProofRoute.java, find: "&& !OBSTRUCTED_SEAL.isOpen(s, instance, node)", replace: ""}
 - {rule: a pod with a RuntimeClass is not recorded as guarded, file: core/rules/VotingRecordUpdates.java, find: ".filter(s.state().surroundings().freezeLimits()::stopsProcessesOf)", replace: ""}
+- {rule: "storage: the gate waits for the watchdog", file: core/rules/VotingRecordUpdates.java, find: "|| awaitsWatchdog(s, instance)", replace: ""}
+- {rule: "storage: a watchdog is dropped although the agent confirms no config", file: core/rules/VotingRecordUpdates.java, find: "recorded.filter(_ -> observations.storage().isReported())", replace: "recorded.filter(_ -> false)"}
+- {rule: "storage: a watchdog counts only under the epoch that armed it", file: core/rules/VolumeRecordUpdates.java, find: "config.epoch() == reported.armedEpoch()", replace: "reported.armedEpoch() > 0"}
+- {rule: "storage: a previous epoch's watchdog counts only with the same timeout", file: core/rules/VolumeRecordUpdates.java, find: "&& config.timing().watchdog().equals(timeout)", replace: ""}
+- {rule: "storage: a watchdog with an obstacle does not count", file: core/rules/VolumeRecordUpdates.java, find: "&& storage.obstacle(pod).isEmpty()", replace: ""}
+- {rule: "storage: a disarmed watchdog does not count", file: core/rules/VolumeRecordUpdates.java, find: "&& !disarmed", replace: ""}
+- {rule: "storage: a network path stays recorded", file: core/rules/VolumeRecordUpdates.java, find: "Optional.ofNullable(voting.volumes().networkPaths().get(pod))", replace: "Optional.<String>empty()"}
+- {rule: "storage: a network mount below a host path counts", file: core/rules/VolumeRecordUpdates.java, find: "|| asDirectory(other).startsWith(asDirectory(one))", replace: ""}
+- {rule: "storage: a network mount above a host path counts", file: core/rules/VolumeRecordUpdates.java, find: "asDirectory(one).startsWith(asDirectory(other)) ||", replace: ""}
+- {rule: "storage: no epoch is skipped before the unmount", file: core/rules/NodeUpkeep.java, find: "LateWrites.usesWatchdog(s, i)", replace: "false"}

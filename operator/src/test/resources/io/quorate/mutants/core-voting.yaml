@@ -35,3 +35,6 @@
 - {rule: a locked participant seals nothing, file: core/voting/VotingParticipant.java, find: "sealedEpoch < epoch && response.granted()", replace: "sealedEpoch < epoch"}
 - {rule: an agent that shuts down requests permanent votes, file: core/voting/VotingParticipant.java, find: "new VoteRequest(request.requester(), request.epoch(), PersistedVote.NO_EXPIRY, request.wantsVote())", replace: "request"}
 - {rule: permanent votes do not carry over to a new epoch, file: core/voting/VotingParticipant.java, find: "sameEpoch ? permanentVoters : Set.of()", replace: "permanentVoters"}
+- {rule: "storage: the lock covers two watchdog timeouts", file: core/voting/LeaseTiming.java, find: "toMillis() * 2 * 13", replace: "toMillis() * 13"}
+- {rule: "storage: the time for a reset does not lengthen the hold", file: core/voting/LeaseTiming.java, find: "safeWithin(lock.minus(resetTime(watchdog)))", replace: "safeWithin(lock)"}
+- {rule: "storage: a lock with a watchdog stays below that of a permanent vote", file: core/voting/LeaseTiming.java, find: "longer.compareTo(MAX_LOCK) > 0", replace: "false"}

@@ -6,3 +6,8 @@
 - {rule: an unlisted pod gets no unlimited permit, file: wire/Assignment.java, find: ".filter(p -> admitted || p.hasExpiry())", replace: ""}
 - {rule: a permanent permit of an earlier epoch gets an expiry, file: wire/Assignment.java, find: ".filter(_ -> previous.isPermanent())", replace: ".filter(_ -> false)"}
 - {rule: a lease of another epoch yields no permit, file: wire/Assignment.java, find: "holder.filter(h -> h.config().epoch() == epoch)", replace: "holder"}
+- {rule: "storage: only a withdrawal of its own epoch ends a watch", file: wire/WatchRenewal.java, find: "assignment.epoch() == epoch && (permanent", replace: "(permanent"}
+- {rule: "storage: a watch ends only after the unmount", file: wire/WatchRenewal.java, find: "unmounted && !listed", replace: "!listed"}
+- {rule: "storage: an outdated assignment does not stop a pod", file: wire/WatchRenewal.java, find: "(previous.stopped() || assignment.epoch() > epoch || assignment.config().isEmpty())", replace: "true"}
+- {rule: "storage: a pod that is assigned again is not stopped", file: wire/WatchRenewal.java, find: "var stopped = assignment.stoppedPods()", replace: "var stopped = previous.stopped() || assignment.stoppedPods()"}
+- {rule: "storage: a watch outlasts its epoch until the next one has a lease", file: wire/WatchRenewal.java, find: "permit.epoch() > epoch ? timeout()", replace: "assignment.epoch() > epoch ? timeout()"}

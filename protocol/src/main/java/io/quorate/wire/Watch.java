@@ -16,10 +16,7 @@ public record Watch(Permit permit, Duration timeout, boolean stopped) {
 
     private static final Pattern LINE = Pattern.compile("([1-9]\\d{0,3}) (active|stopped) (.*\n)");
 
-    /** Returns the watch of a group that no longer concerns this node. */
-    public Watch abandoned() {
-        return new Watch(permit.asRevoked(), timeout, true);
-    }
+    public Watch asStopped() { return new Watch(permit, timeout, true); }
 
     /** Returns the content of the watch's file: the timeout, {@code active} or {@code stopped}, and the permit. The format must not change. */
     public String format() {

@@ -32,9 +32,9 @@ public record WatchRenewal(Assignment assignment, Optional<LeaseHolder> holder, 
             return Optional.empty();
         }
         var listed = assignment.pods().contains(pod);
-        // An outdated assignment may not list the pod yet, so its absence counts only once the claim has ended.
-        var stopped = previous.stopped() || assignment.stoppedPods().contains(pod)
-                || !listed && (assignment.epoch() > epoch || assignment.config().isEmpty());
+        // An outdated assignment may not list the pod yet, so its absence counts only once the claim has ended, and only while it lasts.
+        var stopped = assignment.stoppedPods().contains(pod)
+                || !listed && (previous.stopped() || assignment.epoch() > epoch || assignment.config().isEmpty());
         // The operator needs the report of the unmount for as long as it lists the pod.
         if (unmounted && !listed) {
             return Optional.empty();

@@ -88,7 +88,7 @@ class WatchRenewalTest {
     void a_withdrawal_of_a_later_epoch_does_not_end_the_watch_of_a_pod_that_was_left_behind() {
         var movedOn = renewal(assignment(8, Optional.empty(), true), holder(7, WATCHED));
 
-        assertThat(movedOn.next(POD, RUNNING, false)).contains(RUNNING.abandoned());
+        assertThat(movedOn.next(POD, RUNNING, false)).contains(new Watch(RUNNING.permit().asRevoked(), TIMEOUT, true));
     }
 
     @Test
@@ -108,9 +108,15 @@ class WatchRenewalTest {
 
     @Test
     void an_unmounted_watch_stays_until_the_operator_has_taken_note() {
-        var stopped = new Watch(RUNNING.permit(), TIMEOUT, true);
+        var listed = renewal(assignment(7, Optional.of(WATCHED), false, POD).withStoppedPods(Set.of(POD)), holder(7, WATCHED));
 
-        assertThat(active(7, WATCHED, POD).next(POD, stopped, true).map(Watch::stopped)).contains(true);
-        assertThat(active(7, WATCHED, "other").next(POD, stopped, true)).isEmpty();
+        assertThat(listed.next(POD, RUNNING.asStopped(), true).map(Watch::stopped)).contains(true);
+        assertThat(active(7, WATCHED, "other").next(POD, RUNNING.asStopped(), true)).isEmpty();
+    }
+
+    @Test
+    void a_pod_stays_stopped_unless_it_is_assigned_again() {
+        assertThat(active(7, WATCHED, "other").next(POD, RUNNING.asStopped(), false).map(Watch::stopped)).contains(true);
+        assertThat(active(7, WATCHED, POD).next(POD, RUNNING.asStopped(), true)).contains(renewed(7, TIMEOUT));
     }
 }

@@ -26,15 +26,24 @@ final class WatchLedger {
         stored.forEach((uid, status) -> Optional.of(status.orElse(WatchStatus.first(bootId).armedUnder(1)))
                 .filter(s -> s.bootId().equals(bootId))
                 .ifPresent(s -> pods.put(uid, new WatchedPod(uid, Optional.empty(), s))));
+        readWatches();
     }
 
     /** Reads the watches. If that fails, the previous ones stay in force until they expire. */
     synchronized void refresh() throws IOException {
+        readWatches();
+        store();
+    }
+
+    private void readWatches() throws IOException {
         var watches = files.readWatches();
         pods.keySet().retainAll(watches.keySet());
         watches.forEach((uid, watch) -> pods.merge(uid, new WatchedPod(uid, watch, WatchStatus.first(bootId)),
                 (known, _) -> new WatchedPod(uid, watch.or(known::watch), known.status())));
-        store();
+        // A pod that was wrongly taken for stopped may still start, so it begins again with an unconfirmed watch.
+        pods.replaceAll((uid, pod) -> pod.status().phase() == WatchStatus.Phase.UNMOUNTED && !pod.isStopped()
+                ? new WatchedPod(uid, pod.watch(), WatchStatus.first(bootId))
+                : pod);
     }
 
     synchronized List<WatchedPod> pods() { return List.copyOf(pods.values()); }

@@ -62,10 +62,14 @@ public final class WatchSupervisor implements VolumeWatches {
 
     private Optional<Watch> next(String pod, Watch previous, boolean unmounted) {
         var assignment = voting.assignment(previous.permit().groupUid());
-        return assignment.isPresent()
-                ? renewal(assignment.get()).next(pod, previous, unmounted)
-                : Optional.of(previous.abandoned()).filter(_ -> !unmounted);
+        if (assignment.isPresent()) {
+            return renewal(assignment.get()).next(pod, previous, unmounted);
+        }
+        // The assignment may return in time, for example after a failed write.
+        return isValid(previous) ? Optional.of(previous) : Optional.of(previous.asStopped()).filter(_ -> !unmounted);
     }
+
+    private boolean isValid(Watch watch) { return watch.permit().isValid(host.bootId(), host.uptime().get()); }
 
     private WatchRenewal renewal(Assignment assignment) {
         return new WatchRenewal(assignment, voting.leaseHolder(assignment.groupUid()),
@@ -89,10 +93,7 @@ public final class WatchSupervisor implements VolumeWatches {
     public synchronized void release(String groupUid) throws IOException {
         releasedGroups.add(groupUid);
         for (var watch : files.readWatches().entrySet()) {
-            if (watch.getValue().map(Watch::permit)
-                    .filter(permit -> permit.groupUid().equals(groupUid)
-                            && permit.isValid(host.bootId(), host.uptime().get()))
-                    .isPresent()) {
+            if (watch.getValue().filter(w -> w.permit().groupUid().equals(groupUid) && isValid(w)).isPresent()) {
                 files.watches.remove(watch.getKey());
             }
         }

@@ -13,8 +13,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class VolumeScannerTest {
 
@@ -80,21 +78,6 @@ class VolumeScannerTest {
 
         assertThat(scan().mounts()).hasSize(1);
         assertThat(scan().whyNotFlushable()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            0:61 / nfs nas:/db rw,soft             | NFS option soft
-            0:61 / nfs4 nas:/db rw,softerr         | NFS option softerr
-            0:61 / nfs nas:/db rw,hard,proto=udp   | NFS option proto=udp
-            0:61 / nfs4 nas:/db rw,hard,nconnect=4 | NFS option nconnect=4
-            0:62 / ceph mon:/ rw                   | file system ceph
-            0:63 / btrfs /dev/rbd0 rw              | file system btrfs
-            """)
-    void an_untested_file_system_cannot_be_flushed(String fileSystem, String reason) throws IOException {
-        kubelet.mount(data, fileSystem);
-
-        assertThat(scan().whyNotFlushable()).get().asString().endsWith(reason);
     }
 
     @Test

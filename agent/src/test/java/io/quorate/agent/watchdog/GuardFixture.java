@@ -60,7 +60,7 @@ abstract class GuardFixture {
     FakeKubelet kubelet;
     FakePod pod;
     WatchdogFeeder feeder;
-    private VolumeTracker tracker;
+    VolumeTracker tracker;
 
     @BeforeEach
     void createNode() throws IOException {

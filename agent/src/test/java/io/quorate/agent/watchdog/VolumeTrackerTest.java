@@ -112,7 +112,7 @@ class VolumeTrackerTest extends GuardFixture {
         loseVotes();
         assertThat(flushes.getFirst().advance()).isTrue();
         if (moved) {
-            watch(pod.uid(), new Watch(permit(), TIMEOUT, false).abandoned());
+            watch(pod.uid(), new Watch(permit().asRevoked(), TIMEOUT, true));
         }
         var _ = check();
 

@@ -114,13 +114,23 @@ class WatchSupervisorTest {
     }
 
     @Test
+    void a_valid_watch_bridges_a_missing_assignment() throws IOException {
+        files.watches.put(POD, VALID.format());
+        voting.remove(GROUP);
+
+        pods.reconcile();
+
+        assertThat(files.readWatches()).isEqualTo(Map.of(POD, Optional.of(VALID)));
+    }
+
+    @Test
     void an_expired_watch_outlasts_its_group_until_the_unmount() throws IOException {
         pods.reconcile();
 
         pods.removeGroup(GROUP, true);
         voting.remove(GROUP);
         pods.reconcile();
-        assertThat(files.readWatches()).isEqualTo(Map.of(POD, Optional.of(VALID.abandoned())));
+        assertThat(files.readWatches()).isEqualTo(Map.of(POD, Optional.of(new Watch(VALID.permit().asExpired(), TIMEOUT, true))));
 
         files.statuses.put(POD, ARMED.advancedTo(WatchStatus.Phase.UNMOUNTED).format());
         pods.reconcile();

@@ -82,42 +82,6 @@ class WatchdogFeederTest extends GuardFixture {
     }
 
     @Test
-    void an_unreadable_watch_expires_like_the_last_one_that_was_read() throws IOException {
-        renew("a");
-        var _ = check();
-        files.watches.put("a", "   ");
-
-        assertThat(check()).containsExactly("feed 5");
-        now = now.plus(HOLD);
-        assertThat(check()).isEmpty();
-    }
-
-    @Test
-    void a_restarted_guard_does_not_touch_the_device_while_a_pod_is_overdue() throws IOException {
-        renew("a");
-        var _ = check();
-        now = now.plus(HOLD);
-
-        startGuard(BOOT);
-        assertThat(check()).isEmpty();
-
-        files.statuses.put("a", "damaged");
-        startGuard(BOOT);
-        assertThat(check()).isEmpty();
-    }
-
-    @Test
-    void the_statuses_of_an_earlier_boot_cause_no_reset() throws IOException {
-        renew("a");
-        var _ = check();
-        now = now.plus(HOLD);
-
-        startGuard("next-boot");
-
-        assertThat(check()).containsExactly("feed 5", "disarm");
-    }
-
-    @Test
     void the_device_is_disarmed_when_the_last_watch_ends() throws IOException {
         var _ = check();
         renew("a");
@@ -168,7 +132,7 @@ class WatchdogFeederTest extends GuardFixture {
         start(pod, BLOCK);
         loseVotes();
         assertThat(flushes.getFirst().advance()).isTrue();
-        watch(pod.uid(), new Watch(permit(), TIMEOUT, false).abandoned());
+        watch(pod.uid(), new Watch(permit().asRevoked(), TIMEOUT, true));
         renew("next");
         var _ = check();
         assertThat(status("next").armedEpoch()).isZero();

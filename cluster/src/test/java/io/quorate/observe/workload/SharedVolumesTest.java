@@ -11,6 +11,8 @@ import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.quorate.core.state.FreezeLimits.SharedVolume;
 import io.quorate.fixture.Manifests;
 import io.quorate.port.client.KubernetesApi;
+import io.quorate.port.objects.ObjectTrimmer;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -93,6 +95,39 @@ class SharedVolumesTest {
         createAttachment(attachment, "external-attacher/ebs");
 
         assertThat(shared(SharedVolumes.DEFAULT, "persistentVolumeClaim: {claimName: data}")).isEmpty();
+    }
+
+    @Test
+    void a_volume_that_is_certainly_shared_is_named_before_one_that_is_not_bound() {
+        var shared = shared(SharedVolumes.DEFAULT, "persistentVolumeClaim: {claimName: new}}, {name: files, nfs: {server: nas, path: /}");
+
+        assertThat(shared.values()).containsExactly(new SharedVolume("volume files is a writable inline volume that other nodes can mount", true));
+    }
+
+    @Test
+    void a_claim_that_is_not_bound_may_still_turn_out_exclusive() {
+        assertThat(shared(SharedVolumes.DEFAULT, "persistentVolumeClaim: {claimName: new}").values()).singleElement().returns(false, SharedVolume::certain);
+    }
+
+    @Test
+    void the_host_paths_are_those_that_a_container_can_write_and_those_of_local_volumes() {
+        createClaim("ReadWriteOnce", "local: {path: /mnt/local}");
+        var pod = ObjectTrimmer.trim(Manifests.read("""
+                apiVersion: v1
+                kind: Pod
+                metadata: {namespace: shop, name: db-0, uid: u1}
+                spec:
+                  initContainers: [{name: init, volumeMounts: [{name: wal, mountPath: /wal}]}]
+                  containers: [{name: db, volumeMounts: [{name: logs, mountPath: /logs, readOnly: true}]}]
+                  volumes:
+                  - {name: wal, hostPath: {path: /mnt/wal}}
+                  - {name: logs, hostPath: {path: /var/log}}
+                  - {name: data, persistentVolumeClaim: {claimName: data}}
+                """, Pod.class));
+
+        var paths = SharedVolumes.hostPaths(new KubernetesApi(client, "quorate-system"), List.of(ObjectTrimmer.trim(pod)));
+
+        assertThat(paths).isEqualTo(Map.of("u1", List.of("/mnt/wal", "/mnt/local")));
     }
 
     private void createClaim(String mode, String source) {

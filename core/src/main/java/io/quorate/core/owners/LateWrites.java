@@ -35,9 +35,10 @@ public final class LateWrites {
         return Optional.ofNullable(s.state().surroundings().freezeLimits().sharedVolumes().get(instance.podUid()));
     }
 
-    /** A node that has booted again may have mounted the volumes without a watchdog. */
+    /** A node that has booted again may have mounted the volumes without a watchdog. Without its Node object, the boot is unknown. */
     public static boolean isWatched(Situation s, Instance instance) {
-        return watchedBoot(s, instance).filter(currentBoot(s, instance)::equals).isPresent();
+        var boot = s.node(instance.node()).filter(ObservedNode::exists).map(node -> node.machine().bootId());
+        return boot.isPresent() && boot.equals(watchedBoot(s, instance));
     }
 
     /** Returns whether the node has rebooted since it armed its watchdog, and its agent has not reported from the new boot. */
@@ -50,15 +51,12 @@ public final class LateWrites {
                 .map(voting -> voting.volumes().watched().get(instance.podUid()));
     }
 
-    private static String currentBoot(Situation s, Instance instance) {
-        return s.node(instance.node()).filter(ObservedNode::exists).map(ObservedNode::machine)
-                .orElse(instance.machine()).bootId();
-    }
+    
 
     /** Returns whether the instance runs under a config with a watchdog, and its agent takes part. It need not be armed. */
     public static boolean usesWatchdog(Situation s, Instance instance) {
-        return s.record().guards(instance)
-                && s.record().mandate().flatMap(VotingRecord::config).filter(VotingConfig::hasWatchdog).isPresent()
+        var assigned = s.record().claim().filter(claim -> claim.epoch() == s.record().epoch() && claim.node().equals(instance.node()));
+        return assigned.isPresent() && s.record().guards(instance) && s.record().mandate().flatMap(VotingRecord::config).filter(VotingConfig::hasWatchdog).isPresent()
                 && s.state().agents().storage().watchdog().isPresent();
     }
 
@@ -68,6 +66,13 @@ public final class LateWrites {
      */
     public static boolean awaitsUnmount(Situation s, Instance instance) {
         return usesWatchdog(s, instance) && s.pod(instance).filter(StopProof::shows).isPresent()
-                && !s.state().agents().storage().pod(instance.podUid()).unmounted();
+                && !s.state().agents().storage().pod(instance.podUid()).unmounted() && !isLeftToKubelet(s, instance);
+    }
+
+    /** Without an agent, no unmount is reported. If no seal can prove the stop either, a working kubelet is trusted as without a watchdog. */
+    private static boolean isLeftToKubelet(Situation s, Instance instance) {
+        var agents = s.state().agents();
+        return s.online(instance.node()) && agents.availability().unavailable().containsKey(instance.node())
+                && (watchedBoot(s, instance).isEmpty() || agents.seal().isObstructed());
     }
 }

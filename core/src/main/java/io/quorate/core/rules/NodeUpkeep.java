@@ -1,6 +1,7 @@
 package io.quorate.core.rules;
 
 import io.quorate.core.owners.FlappingBackoff;
+import io.quorate.core.owners.LateWrites;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.proof.Fencing;
 import io.quorate.core.record.Allocation;
@@ -169,7 +170,8 @@ public final class NodeUpkeep {
      * first, so that the claim of a slower operator fails; then the room is withdrawn.
      */
     public static List<Step> givenUp(Situation s) {
-        return givenUp(s, s.state().nodes().keySet());
+        // A higher epoch would end the lease of a terminating pod, and so risk a reset of its node.
+        return Lists.any(s.record().unsettled(), i -> LateWrites.usesWatchdog(s, i)) ? List.of() : givenUp(s, s.state().nodes().keySet());
     }
 
     /** The same for room on some nodes. */

@@ -4,7 +4,6 @@ import io.quorate.core.owners.Situation;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.VolumeRecord;
 import io.quorate.core.record.VotingRecord;
-import io.quorate.core.state.NodeStorage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +19,7 @@ final class VolumeRecordUpdates {
         var watched = new HashMap<String, String>();
         var networkPaths = new HashMap<String, String>();
         for (var pod : voting.pods()) {
-            watchedBoot(s.state().agents().storage(), voting, pod).ifPresent(boot -> watched.put(pod, boot));
+            watchedBoot(s, voting, pod).ifPresent(boot -> watched.put(pod, boot));
             // The pod keeps its mount even if the host has given it up since.
             Optional.ofNullable(voting.volumes().networkPaths().get(pod)).or(() -> networkPath(s, pod))
                     .ifPresent(path -> networkPaths.put(pod, path));
@@ -29,12 +28,15 @@ final class VolumeRecordUpdates {
     }
 
     /** While the voters change, the watchdog may still be armed under the previous epoch. That counts if the timeout is the same. */
-    private static Optional<String> watchedBoot(NodeStorage storage, VotingRecord voting, String pod) {
+    private static Optional<String> watchedBoot(Situation s, VotingRecord voting, String pod) {
+        var storage = s.state().agents().storage();
         var reported = storage.pod(pod);
         var timeout = voting.config().flatMap(config -> config.timing().watchdog());
         var armed = timeout.isPresent() && Lists.any(voting.configs(),
                 config -> config.epoch() == reported.armedEpoch() && config.timing().watchdog().equals(timeout));
-        return armed && storage.obstacle(pod).isEmpty() ? Optional.of(reported.bootId()) : Optional.empty();
+        // The guard disarms the watchdog after the unmount, which is harmless only if the pod cannot start again.
+        var disarmed = reported.unmounted() && s.state().pod(pod).filter(p -> !p.deleted()).isPresent();
+        return armed && !disarmed && storage.obstacle(pod).isEmpty() ? Optional.of(reported.bootId()) : Optional.empty();
     }
 
     /** The node's mount table answers before the pod starts. Only the mounts of its containers reveal a path that is a symbolic link. */

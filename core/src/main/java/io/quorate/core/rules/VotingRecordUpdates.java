@@ -42,7 +42,17 @@ final class VotingRecordUpdates {
             return record.under(VotingRecord.withdrawn(record.epoch()));
         }
         return observations.pods().guarded().filter(g -> g.epoch() == record.epoch())
-                .map(reported -> withGuardedPods(s, record, recorded, reported)).orElse(record);
+                .map(reported -> withGuardedPods(s, record, recorded, reported))
+                // An agent that does not confirm this epoch's config may have disarmed the watchdog all the same.
+                .or(() -> recorded.filter(_ -> observations.storage().isReported())
+                        .map(voting -> withVolumes(s, record, voting, false)))
+                .orElse(record);
+    }
+
+    /** @param changed whether {@code next} differs from the recorded one in more than its volumes */
+    private static GroupRecord withVolumes(Situation s, GroupRecord record, VotingRecord next, boolean changed) {
+        var volumes = VolumeRecordUpdates.next(s, next);
+        return changed || !volumes.equals(next.volumes()) ? record.under(next.with(volumes)) : record;
     }
 
     /**
@@ -96,9 +106,7 @@ final class VotingRecordUpdates {
         var unchanged = pods.equals(recordedPods) && confirmed.equals(recorded)
                 && previousConfigs.equals(recorded.map(VotingRecord::previousConfigs).orElse(List.of()));
         var volumes = recorded.map(VotingRecord::volumes).orElse(VolumeRecord.NONE).of(pods);
-        var next = new VotingRecord(reported.epoch(), reported.config(), pods, previousConfigs, volumes);
-        var nextVolumes = VolumeRecordUpdates.next(s, next);
-        return unchanged && nextVolumes.equals(volumes) ? record : record.under(next.with(nextVolumes));
+        return withVolumes(s, record, new VotingRecord(reported.epoch(), reported.config(), pods, previousConfigs, volumes), !unchanged);
     }
 
     /** Returns whether the pod has never been bound, can be frozen, and cannot start before the agent has admitted it. */
@@ -131,8 +139,9 @@ final class VotingRecordUpdates {
 
     /** The kubelet mounts the pod's other volumes without waiting for the agent. */
     private static boolean awaitsWatchdog(Situation s, Instance instance) {
+        var storage = s.state().agents().storage();
         return LateWrites.usesWatchdog(s, instance) && !LateWrites.isWatched(s, instance)
-                && s.state().agents().storage().obstacle(instance.podUid()).isEmpty();
+                && (!storage.isReported() || storage.obstacle(instance.podUid()).isEmpty());
     }
 
     /**

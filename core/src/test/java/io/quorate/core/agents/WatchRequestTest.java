@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Given;
 import io.quorate.core.state.Recorded;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +46,14 @@ class WatchRequestTest {
         assertThat(request(GROUP + POD + SHARED + """
                 record: {epoch: 1, claim: held n1, instances: [db-0 on n1], votes: {pods: [db-0], networkPaths: {db-0: NFS}}}
                 """).needed()).contains(false);
+    }
+
+    @Test
+    void a_stopped_pod_is_remembered_after_the_record_has_dropped_it() {
+        var earlier = new WatchRequest(Optional.of(true), List.of("gone"));
+
+        assertThat(request(GROUP + RECORD + POD + SHARED).after(earlier).stoppedPods()).containsExactly("gone");
+        assertThat(request(GROUP + RECORD + POD).after(earlier).stoppedPods()).as("without a watchdog").isEmpty();
     }
 
     @ParameterizedTest

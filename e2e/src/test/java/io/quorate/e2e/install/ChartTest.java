@@ -200,6 +200,22 @@ class ChartTest {
     }
 
     @Test
+    void only_a_watchdog_makes_the_guard_privileged(ControlPlane plane) throws IOException {
+        var without = agentPod(HelmChart.dryRun(plane));
+        var with = agentPod(HelmChart.dryRun(plane, "--set", "agent.watchdog.device=/dev/watchdog1,agent.watchdog.timeout=10s"));
+
+        assertThat(without.findValues("privileged")).isEmpty();
+        assertThat(without.at("/containers/1/volumeMounts").findValuesAsText("mountPath")).containsExactly("/run/quorate", "/host/cgroup");
+        assertThat(with.at("/containers/0/securityContext")).isEqualTo(without.at("/containers/0/securityContext"));
+        assertThat(with.at("/containers/1/securityContext/privileged").asBoolean()).isTrue();
+        assertThat(with.at("/containers/1/args").valueStream().map(JsonNode::asText)).endsWith("/dev/watchdog1", "10");
+    }
+
+    private static JsonNode agentPod(List<HasMetadata> made) {
+        return json(one(made, DaemonSet.class, "quorate-agent")).at("/spec/template/spec");
+    }
+
+    @Test
     void pods_avoid_the_nodes_that_cannot_run_them(ControlPlane plane) throws IOException {
         var made = HelmChart.dryRun(plane);
 
@@ -223,7 +239,7 @@ class ChartTest {
     /** Setting a value to null removes it, as {@code helm upgrade --reuse-values} from 0.1.0 does. */
     @Test
     void values_that_an_older_release_did_not_have_get_their_defaults(ControlPlane plane) throws IOException {
-        var absent = new String[]{"--set", "operator.logLevel=null,agent.logLevel=null,networkPolicy=null"};
+        var absent = new String[]{"--set", "operator.logLevel=null,agent.logLevel=null,agent.watchdog=null,networkPolicy=null"};
 
         assertThat(HelmChart.template(plane, absent)).isEqualTo(HelmChart.template(plane));
         assertThat(logLevels(HelmChart.dryRun(plane, absent)))
@@ -311,6 +327,11 @@ class ChartTest {
             "fencing.exclusiveDrivers={a/b} | fencing.exclusiveDrivers[0]: \"a/b\" is not a valid CSI driver name; use one name per entry",
             "fencing.share=200 | '/fencing/share': maximum: got 200, want 100",
             "agent.enabled=true,agent.hold=1s | agent.hold: \"1s\" is out of range; it must be from 3s to 30s",
+            "agent.watchdog.device=watchdog | agent.watchdog.device: \"watchdog\" is not a valid absolute path; use a path such as /dev/watchdog",
+            "agent.watchdog.device=/dev/../x | agent.watchdog.device: \"/dev/../x\" is not a valid absolute path",
+            "agent.watchdog.device=/dev/watchdog,agent.watchdog.timeout=30s | agent.watchdog.timeout: \"30s\" is out of range; it must be from 5s to 10s",
+            "agent.watchdog.device=/dev/watchdog,agent.watchdog.timeout=5 | agent.watchdog.timeout: \"5\" is not a valid duration",
+            "agent.watchdog.device=/dev/watchdog,agent.hold=19s | agent.hold: \"19s\" is too long for an agent.watchdog.timeout of 5s; use at most 18s",
             "agent.enabled=true,agent.folder=here | agent.folder: \"here\" is not a valid absolute path; use a path such as /var",
             "agent.enabled=true,agent.operatorURL=a | agent.operatorURL: \"a\" is not a valid URL; use the form https://",
             "watchNamespaces={shop,Web} | watchNamespaces[1]: \"Web\" is not a valid namespace name; use one name per entry",

@@ -1,0 +1,13 @@
+story: "The node is lost after the containers have terminated, and may never unmount the volume."
+proves: [I1]
+group: {nodes: [n202, n208, n214]}
+nodes: {n202: "silent 60s"}
+shared: {db-0: volume data has the access mode ReadWriteMany}
+record:
+  epoch: 1
+  claim: released n202 because Stopped
+  instances: ["db-0 on n202, stopping in boot 1"]
+  votes: {pods: [db-0], watchdog: 5}
+pods: {db-0: "on n202, held, epoch 1, deleted, failed by kubelet"}
+agents: [absent n202, watchdog 5]
+storage: {watchdog: usable}

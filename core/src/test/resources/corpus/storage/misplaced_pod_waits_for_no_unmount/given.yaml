@@ -1,0 +1,13 @@
+story: "The pod was bound to another node than the claimed one, so no agent watches it."
+proves: [I6]
+group: {nodes: [n202, n208, n214]}
+nodes: {n202: "online"}
+shared: {db-0: volume data has the access mode ReadWriteMany}
+record:
+  epoch: 1
+  claim: released n208 because Stopped
+  instances: ["db-0 on n202"]
+  votes: {pods: [db-0], watchdog: 5}
+pods: {db-0: "on n202, held, epoch 1, deleted, failed by kubelet"}
+agents: [lease held, watchdog 5]
+storage: {watchdog: usable}

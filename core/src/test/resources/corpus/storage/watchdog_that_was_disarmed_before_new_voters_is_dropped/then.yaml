@@ -1,0 +1,25 @@
+steps:
+  - write group record: "Votes: Self-fencing is active: the agent stops the group's pods if their node loses its votes."
+    epoch: 2
+    owners: "n202, n208, n214"
+    claim: held n202 in boot-1 because FirstEligibleOwner
+    instances:
+      - "db-0 on n202, epoch 2, admitted"
+    votes: "halt [db-0], also under epoch 1"
+verdict: YES — The group has 3 of 3 owners online and needs 2.
+active: "n202, epoch 2"
+resources:
+  - "main: db-0 Ready"
+conditions:
+  Ready: TRUE Active — The group is active on n202 under epoch 2.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: TRUE InstancesReady — db-0 is ready on n202.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
+  Suspended: FALSE Quorate
+  Stalled: FALSE NoPersonNeeded
+  ReadyToFailOver: "FALSE NoFencing — If n202 failed, an administrator would have to confirm that it is powered off. Create a FencingMethod that selects the node. Or wait for the other voters: too few of them are online to seal the epoch."
+votes:
+  n202: "counted, ACTIVE Claimed"
+  n208: "counted, READY Eligible"
+  n214: "counted, READY Eligible"
+look again: on the next event
