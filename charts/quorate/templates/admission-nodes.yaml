@@ -1,5 +1,5 @@
 {{- if include "quorate.agent" . }}
-# The operator may patch the status of Nodes, to release the volumes of a self-fenced pod. RBAC cannot limit that to one field.
+# The operator may patch the status of Nodes, to release the volumes of a pod on a lost node. RBAC cannot limit that to one field.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

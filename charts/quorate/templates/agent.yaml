@@ -244,7 +244,7 @@ spec:
   paramRef: {name: quorate.io, parameterNotFoundAction: Allow}
 {{- end }}
 ---
-# Lets the operator authenticate the agents' tokens, annotate the CSIDriver, and detach the volumes of a self-fenced pod.
+# Lets the operator authenticate the agents' tokens, annotate the CSIDriver, and detach the volumes of a pod on a lost node.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

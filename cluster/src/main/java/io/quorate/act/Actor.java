@@ -175,8 +175,16 @@ public final class Actor {
 
     /** With this step the pod's object goes: no kubelet will take its volumes off its node any more. */
     private void detach(Observation seen, ObservedPod sight, Evidence.Kind evidence) {
-        if (evidence == Evidence.Kind.SelfFenced) {
-            unchanged(seen, sight).ifPresent(p -> Attachments.detachAll(api, p));
+        switch (evidence) {
+            // The detach is what shuts a frozen node out.
+            case SelfFenced -> unchanged(seen, sight).ifPresent(p -> Attachments.detachAll(api, p));
+            // The chart grants the permissions only together with the agents.
+            case NodeFenced, Attested ->
+                Optional.of(sight).filter(_ -> !agents.equals(Agents.NONE)).flatMap(pod -> unchanged(seen, pod))
+                        .ifPresent(p -> Attachments.tryToDetachAll(api, p));
+            // Kubernetes detaches by itself, or the node may still write.
+            case StopProof, NeverBound, OutOfService, NodeDeleted, Unfenced -> {
+            }
         }
     }
 

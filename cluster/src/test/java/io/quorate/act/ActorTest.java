@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @EnableKubernetesMockClient(crud = true, https = false)
@@ -79,9 +80,7 @@ class ActorTest {
     }
 
     /** The name is that which the controller manager of Kubernetes 1.37 gives. */
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void what_its_node_has_halted_loses_its_volumes_before_it_is_gone(boolean held) {
+    private String createPodWithAttachedVolume() {
         client.resource(Manifests.read("""
                 apiVersion: v1
                 kind: PersistentVolume
@@ -101,7 +100,7 @@ class ActorTest {
                 metadata: {name: $}
                 spec: {attacher: disk.example.com, nodeName: w1, source: {persistentVolumeName: disk}}
                 """.replace("$", name), VolumeAttachment.class)).create());
-        var version = client.resource(Manifests.read("""
+        return client.resource(Manifests.read("""
                 apiVersion: v1
                 kind: Pod
                 metadata: {namespace: shop, name: db-0, uid: u1, finalizers: [quorate.io/stop-proof]}
@@ -110,6 +109,28 @@ class ActorTest {
                   containers: [{name: db}]
                   volumes: [{name: tmp, emptyDir: {}}, {name: data, persistentVolumeClaim: {claimName: data-db-0}}]
                 """, Pod.class)).create().getMetadata().getResourceVersion();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NodeFenced, true, false", "Attested, true, false", "NodeFenced, false, true", "StopProof, true, true",
+            "Unfenced, true, true"})
+    void the_volumes_of_a_node_that_is_off_are_detached_if_the_operator_has_agents(Evidence.Kind evidence,
+            boolean withAgents, boolean stays) {
+        var version = createPodWithAttachedVolume();
+        var agents = (Agents) Proxy.newProxyInstance(Agents.class.getClassLoader(), new Class<?>[]{Agents.class},
+                (_, _, _) -> false);
+
+        new Actor(new KubernetesApi(client, "quorate-system"), null, null, "quorate-system", Clock.systemUTC(),
+                withAgents ? agents : Agents.NONE)
+                .take(new Step.ForceDeletePod(sight(version), evidence), seen);
+
+        assertThat(client.storage().v1().volumeAttachments().list().getItems()).hasSize(stays ? 2 : 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void what_its_node_has_halted_loses_its_volumes_before_it_is_gone(boolean held) {
+        var version = createPodWithAttachedVolume();
 
         // Somebody else may have deleted what is held.
         actor.take(held

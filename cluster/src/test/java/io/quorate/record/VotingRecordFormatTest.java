@@ -58,7 +58,8 @@ class VotingRecordFormatTest {
 
         var annotations = VotingRecordFormat.write(watched);
 
-        assertThat(annotations).containsAllEntriesOf(VotingRecordFormat.write(HANDOVER)).containsEntry("quorate.io/volumes",
+        assertThat(annotations).containsAllEntriesOf(VotingRecordFormat.write(HANDOVER)).containsEntry(
+                "quorate.io/volumes",
                 "{\"epoch\":2,\"watched\":{\"db-0\":\"boot-1\"},\"networkPaths\":{\"db-0\":\"on NFS\"}}");
         assertThat(VotingRecordFormat.read(VotingRecordFormat.select(annotations))).contains(watched);
     }
@@ -66,13 +67,15 @@ class VotingRecordFormatTest {
     @Test
     void the_volumes_of_another_epoch_are_ignored() {
         var annotations = new HashMap<>(VotingRecordFormat.write(HANDOVER));
-        annotations.put("quorate.io/volumes", "{\"epoch\": 1, \"watched\": {\"db-0\": \"boot-1\"}, \"networkPaths\": {}}");
+        annotations.put("quorate.io/volumes",
+                "{\"epoch\": 1, \"watched\": {\"db-0\": \"boot-1\"}, \"networkPaths\": {}}");
 
         assertThat(VotingRecordFormat.read(annotations)).contains(HANDOVER);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "null", "{}", "{\"epoch\": 2, \"watched\": {}}", "{\"epoch\": 2, \"watched\": {\"db-0\": null}, \"networkPaths\": {}}"})
+    @ValueSource(strings = {"", "null", "{}", "{\"epoch\": 2, \"watched\": {}}",
+            "{\"epoch\": 2, \"watched\": {\"db-0\": null}, \"networkPaths\": {}}"})
     void damaged_volumes_make_the_record_unreadable(String text) {
         var annotations = new HashMap<>(VotingRecordFormat.write(HANDOVER));
         annotations.put("quorate.io/volumes", text);

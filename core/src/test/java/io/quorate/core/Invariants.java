@@ -202,7 +202,8 @@ final class Invariants {
         return before.mandate().filter(m -> m.pods().contains(pod)).flatMap(VotingRecord::config)
                 .filter(l -> around.testimony().lease().sealedConfig().filter(l::equals).isPresent()).isPresent()
                 && !around.freezeLimits().runtimeClasses().containsKey(pod)
-                && (writesNothingLate(pod) && !state.declared().fencing().named() || state.declared().accepts(Evidence.Kind.SelfFenced));
+                && (writesNothingLate(pod) && !state.declared().fencing().named()
+                        || state.declared().accepts(Evidence.Kind.SelfFenced));
     }
 
     /** A shared volume is safe only if the lock of every config covers a reset, and the node has not booted since it armed its watchdog. */

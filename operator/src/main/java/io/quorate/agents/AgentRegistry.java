@@ -119,7 +119,8 @@ public final class AgentRegistry implements Agents {
         synchronized (this) {
             leadingSince = Optional.of(leadingSince.orElseGet(clock));
             if (state.recorded() instanceof Recorded.Present(var record, var _)) {
-                var next = new Planned(state.declared(), record, WatchRequest.of(state, record).after(watch(state.declared().uid())), state.agents());
+                var next = new Planned(state.declared(), record,
+                        WatchRequest.of(state, record).after(watch(state.declared().uid())), state.agents());
                 outdated = isOutdated(next);
                 track(state.declared().uid(), next);
             }

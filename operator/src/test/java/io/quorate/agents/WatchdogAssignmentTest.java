@@ -20,14 +20,16 @@ class WatchdogAssignmentTest {
     private static final LeaseTiming PLAIN = LeaseTiming.of(Duration.ofSeconds(8));
     private static final LeaseTiming WATCHED = PLAIN.withWatchdog(Duration.ofSeconds(5));
     private static final NodeStorage WITH_WATCHDOG = new NodeStorage(Optional.of(""), Map.of(), Map.of());
-    private static final String STARTING = AssignmentPlannerTest.RUNNING + "agents: [awaited]\npods: {db-0: 'gated, held'}\n";
+    private static final String STARTING = AssignmentPlannerTest.RUNNING
+            + "agents: [awaited]\npods: {db-0: 'gated, held'}\n";
     private static final String SHARED = "shared: {db-0: volume data has the access mode ReadWriteMany}\n";
 
     private final AgentRegistry registry = new AgentRegistry(uid -> "key", Optional.of(WATCHED), () -> Duration.ZERO);
 
     private Assignment plan(String given, NodeStorage storage) throws InterruptedException {
         for (var node = 1; node <= 3; node++) {
-            registry.recordSync("w" + node, new SyncRequest(node, "10.0.0." + node, 7412, "", List.of(), null).withStorage(storage));
+            registry.recordSync("w" + node,
+                    new SyncRequest(node, "10.0.0." + node, 7412, "", List.of(), null).withStorage(storage));
         }
         registry.recordPlan(Given.of(given));
         return registry.await("w1", "", Duration.ZERO).assignments().values().iterator().next();
@@ -49,7 +51,8 @@ class WatchdogAssignmentTest {
     }
 
     @Test
-    void the_node_learns_that_its_kubelet_has_stopped_the_pod_although_the_record_is_unchanged() throws InterruptedException {
+    void the_node_learns_that_its_kubelet_has_stopped_the_pod_although_the_record_is_unchanged()
+            throws InterruptedException {
         assertThat(plan(STARTING + SHARED, WITH_WATCHDOG).stoppedPods()).isEmpty();
 
         var stopped = STARTING.replace("gated, held", "on w1, held, epoch 2, deleted, failed by kubelet") + SHARED;

@@ -24,3 +24,4 @@
 - {rule: who has given a remediation up does not speak by a taint, file: act/Remediation.java, find: "declared && \"True\".equals(status(object, \"Processing\"))", replace: "declared"}
 - {rule: only Quorate's own remediation is taken back, file: act/Remediation.java, find: ".filter(o -> own(fence, attempt, o)) .forEach(api::delete);", replace: ".forEach(api::delete);"}
 - {rule: a leftover of an earlier attempt keeps no other method away, file: act/Remediation.java, find: "return new Answer(Answer.Kind.NONE, \"waiting for \"", replace: "return new Answer(Answer.Kind.RUNNING, \"waiting for \""}
+- {rule: "storage: no volume is detached from a node that may still write", file: act/Actor.java, find: "switch (evidence) {", replace: "switch (Evidence.Kind.SelfFenced) {"}

@@ -21,7 +21,8 @@ class WatchFormatsTest {
 
     @Test
     void a_watch_is_one_line() {
-        var watch = new Watch(new Permit("uid", 7, "boot", Duration.ofMillis(1500), false), Duration.ofSeconds(5), true);
+        var watch = new Watch(new Permit("uid", 7, "boot", Duration.ofMillis(1500), false), Duration.ofSeconds(5),
+                true);
         var text = "5 stopped uid 7 boot 1500 runs\n";
 
         assertThat(watch.format()).isEqualTo(text);
@@ -39,7 +40,8 @@ class WatchFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "        ", "5 active uid 7 boot 15", "0 active uid 7 boot 1500 runs\n", "boot 7 STARTED \n", "boot 7 OTHER \n\n"})
+    @ValueSource(strings = {"", "        ", "5 active uid 7 boot 15", "0 active uid 7 boot 1500 runs\n",
+            "boot 7 STARTED \n", "boot 7 OTHER \n\n"})
     void a_partly_written_file_is_neither(String text) {
         assertThat(Watch.parse(text)).isEmpty();
         assertThat(WatchStatus.parse(text)).isEmpty();
@@ -47,7 +49,8 @@ class WatchFormatsTest {
 
     @Test
     void the_storage_report_is_one_more_key_of_the_sync_request() {
-        var storage = new NodeStorage(Optional.of(""), Map.of("/mnt/nas", "nfs4"), Map.of("p1", new NodeStorage.Pod(7, "boot", true, "in use", "/data")));
+        var storage = new NodeStorage(Optional.of(""), Map.of("/mnt/nas", "nfs4"),
+                Map.of("p1", new NodeStorage.Pod(7, "boot", true, "in use", "/data")));
         var json = """
                 {"number":11,"address":"10.0.0.1","port":7412,"known":"","groups":[],"storage":{"watchdog":"","networkMounts":{"/mnt/nas":"nfs4"},\
                 "pods":{"p1":{"armedEpoch":7,"bootId":"boot","unmounted":true,"obstacle":"in use","networkPath":"/data"}}}}""";
@@ -61,8 +64,10 @@ class WatchFormatsTest {
     @Test
     void an_assignment_carries_the_watchdog_and_the_stopped_pods() {
         var voters = List.of(new Member("n1", 1), new Member("n2", 2), new Member("n3", 3));
-        var config = new VotingConfig(7, voters, LeaseTiming.of(LeaseTiming.DEFAULT_HOLD).withWatchdog(Duration.ofSeconds(5)));
-        var assignment = new Assignment("uid", "shop/db", "key", Map.of(), 7, Optional.of(config), false, 0, Map.of(), Set.of("p1"))
+        var config = new VotingConfig(7, voters,
+                LeaseTiming.of(LeaseTiming.DEFAULT_HOLD).withWatchdog(Duration.ofSeconds(5)));
+        var assignment = new Assignment("uid", "shop/db", "key", Map.of(), 7, Optional.of(config), false, 0, Map.of(),
+                Set.of("p1"))
                 .withStoppedPods(Set.of("p1"));
 
         var json = AssignmentJson.write(assignment);

@@ -21,15 +21,18 @@ class WatchRenewalTest {
     private static final LeaseTiming PLAIN = LeaseTiming.of(LeaseTiming.DEFAULT_HOLD);
     private static final LeaseTiming WATCHED = PLAIN.withWatchdog(TIMEOUT);
     private static final List<Member> VOTERS = List.of(new Member("n1", 1), new Member("n2", 2), new Member("n3", 3));
-    private static final Watch RUNNING = new Watch(new Permit("uid", 7, "boot", NOW.plusSeconds(1), false), TIMEOUT, false);
+    private static final Watch RUNNING = new Watch(new Permit("uid", 7, "boot", NOW.plusSeconds(1), false), TIMEOUT,
+            false);
 
     private static Optional<LeaseHolder> holder(long epoch, LeaseTiming timing) {
         var holder = LeaseHolder.of(new VotingConfig(epoch, VOTERS, timing)).recordRequest(1, NOW);
-        return Optional.of(holder.recordResponse(1, VOTERS.get(0), true, epoch).recordResponse(1, VOTERS.get(1), true, epoch));
+        return Optional
+                .of(holder.recordResponse(1, VOTERS.get(0), true, epoch).recordResponse(1, VOTERS.get(1), true, epoch));
     }
 
     private static Assignment assignment(long epoch, Optional<LeaseTiming> timing, boolean withdrawn, String... pods) {
-        return new Assignment("uid", "shop/db", "key", Map.of(), epoch, timing.map(t -> new VotingConfig(epoch, VOTERS, t)), withdrawn, 0,
+        return new Assignment("uid", "shop/db", "key", Map.of(), epoch,
+                timing.map(t -> new VotingConfig(epoch, VOTERS, t)), withdrawn, 0,
                 Map.of(), Set.of(pods));
     }
 
@@ -66,7 +69,8 @@ class WatchRenewalTest {
     @Test
     void a_new_epoch_changes_the_watch_only_once_it_has_a_lease() {
         var longer = PLAIN.withWatchdog(Duration.ofSeconds(8));
-        var withoutVotes = renewal(assignment(8, Optional.of(PLAIN), false, POD), Optional.of(LeaseHolder.of(new VotingConfig(8, VOTERS, PLAIN))));
+        var withoutVotes = renewal(assignment(8, Optional.of(PLAIN), false, POD),
+                Optional.of(LeaseHolder.of(new VotingConfig(8, VOTERS, PLAIN))));
 
         assertThat(withoutVotes.next(POD, RUNNING, false)).contains(RUNNING);
         assertThat(active(8, PLAIN, POD).next(POD, RUNNING, false)).isEmpty();
@@ -76,7 +80,8 @@ class WatchRenewalTest {
     @Test
     void a_watch_ends_once_no_seal_can_count() {
         var withdrawn = renewal(assignment(7, Optional.empty(), true, POD), holder(7, WATCHED));
-        var permanent = new WatchRenewal(assignment(7, Optional.of(WATCHED), false, POD), holder(7, WATCHED), true, "boot", NOW);
+        var permanent = new WatchRenewal(assignment(7, Optional.of(WATCHED), false, POD), holder(7, WATCHED), true,
+                "boot", NOW);
 
         assertThat(List.of(withdrawn, permanent)).allSatisfy(renewal -> {
             assertThat(renewal.next(POD, RUNNING, false)).isEmpty();
@@ -98,7 +103,8 @@ class WatchRenewalTest {
 
     @Test
     void a_pod_has_stopped_once_the_operator_says_so_or_the_claim_has_ended() {
-        var named = renewal(assignment(7, Optional.of(WATCHED), false, POD).withStoppedPods(Set.of(POD)), holder(7, WATCHED));
+        var named = renewal(assignment(7, Optional.of(WATCHED), false, POD).withStoppedPods(Set.of(POD)),
+                holder(7, WATCHED));
         var claimEnded = renewal(assignment(7, Optional.empty(), false), holder(7, WATCHED));
 
         assertThat(named.first(POD).map(Watch::stopped)).contains(true);
@@ -108,7 +114,8 @@ class WatchRenewalTest {
 
     @Test
     void an_unmounted_watch_stays_until_the_operator_has_taken_note() {
-        var listed = renewal(assignment(7, Optional.of(WATCHED), false, POD).withStoppedPods(Set.of(POD)), holder(7, WATCHED));
+        var listed = renewal(assignment(7, Optional.of(WATCHED), false, POD).withStoppedPods(Set.of(POD)),
+                holder(7, WATCHED));
 
         assertThat(listed.next(POD, RUNNING.asStopped(), true).map(Watch::stopped)).contains(true);
         assertThat(active(7, WATCHED, "other").next(POD, RUNNING.asStopped(), true)).isEmpty();
@@ -116,7 +123,8 @@ class WatchRenewalTest {
 
     @Test
     void a_pod_stays_stopped_unless_it_is_assigned_again() {
-        assertThat(active(7, WATCHED, "other").next(POD, RUNNING.asStopped(), false).map(Watch::stopped)).contains(true);
+        assertThat(active(7, WATCHED, "other").next(POD, RUNNING.asStopped(), false).map(Watch::stopped))
+                .contains(true);
         assertThat(active(7, WATCHED, POD).next(POD, RUNNING.asStopped(), true)).contains(renewed(7, TIMEOUT));
     }
 }

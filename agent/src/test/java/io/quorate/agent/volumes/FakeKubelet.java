@@ -27,7 +27,9 @@ public final class FakeKubelet {
 
     public Path podDirectory(String podUid) { return directory.resolve("pods").resolve(podUid); }
 
-    public Path volume(String podUid, String name) { return podDirectory(podUid).resolve("volumes/kubernetes.io~csi/" + name + "/mount"); }
+    public Path volume(String podUid, String name) {
+        return podDirectory(podUid).resolve("volumes/kubernetes.io~csi/" + name + "/mount");
+    }
 
     public Path staging() { return directory.resolve("plugins/kubernetes.io/csi/rbd/globalmount"); }
 
@@ -44,7 +46,8 @@ public final class FakeKubelet {
 
     static String line(Path point, String fileSystem, boolean writable) {
         var parts = fileSystem.split(" ", 3);
-        return "36 35 %s %s %s %s,relatime shared:1 - %s".formatted(parts[0], parts[1], point.toString().replace(" ", "\\040"), writable ? "rw" : "ro", parts[2]);
+        return "36 35 %s %s %s %s,relatime shared:1 - %s".formatted(parts[0], parts[1],
+                point.toString().replace(" ", "\\040"), writable ? "rw" : "ro", parts[2]);
     }
 
     /** The mount leaves the table, while the kernel may still write its last blocks. */

@@ -37,7 +37,8 @@ class FileSystemFlushKernelTest {
     private Mount mount(Path image, Path point) throws IOException, InterruptedException {
         run("mount", "-o", "loop", image.toString(), point.toString());
         mounted.push(point);
-        return Mount.read(Path.of("/proc/self/mountinfo"), "", mount -> mount.point().equals(point.toString())).getFirst();
+        return Mount.read(Path.of("/proc/self/mountinfo"), "", mount -> mount.point().equals(point.toString()))
+                .getFirst();
     }
 
     @AfterEach
@@ -55,7 +56,8 @@ class FileSystemFlushKernelTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ext4", "xfs"})
-    void the_data_is_written_and_not_even_the_unmount_writes_again(String type) throws IOException, InterruptedException {
+    void the_data_is_written_and_not_even_the_unmount_writes_again(String type)
+            throws IOException, InterruptedException {
         var mount = mountNew(type, "data");
         var file = Files.writeString(dir.resolve("data/row"), "acknowledged");
 
@@ -81,7 +83,8 @@ class FileSystemFlushKernelTest {
     }
 
     @Test
-    void the_file_system_below_a_volume_that_was_just_unmounted_is_left_alone() throws IOException, InterruptedException {
+    void the_file_system_below_a_volume_that_was_just_unmounted_is_left_alone()
+            throws IOException, InterruptedException {
         var _ = mountNew("ext4", "node");
         var volume = mountNew("ext4", "node/volume");
         run("umount", mounted.pop().toString());

@@ -21,10 +21,12 @@ class FileSystemFlushTest {
             0:62 / ceph mon:/ rw                   | file system ceph
             0:63 / btrfs /dev/rbd0 rw              | file system btrfs
             """)
-    void an_untested_file_system_cannot_be_flushed(String fileSystem, String reason, @TempDir Path scratch) throws IOException {
+    void an_untested_file_system_cannot_be_flushed(String fileSystem, String reason, @TempDir Path scratch)
+            throws IOException {
         var kubelet = new FakeKubelet(scratch);
         kubelet.mount(kubelet.volume("db", "data"), fileSystem);
 
-        assertThat(kubelet.scanner().scan("db", Set.of(), Set.of("db")).whyNotFlushable()).get().asString().endsWith(reason);
+        assertThat(kubelet.scanner().scan("db", Set.of(), Set.of("db")).whyNotFlushable()).get().asString()
+                .endsWith(reason);
     }
 }

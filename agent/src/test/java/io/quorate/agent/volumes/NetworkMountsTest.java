@@ -38,7 +38,9 @@ class NetworkMountsTest {
         Files.write(Files.createDirectories(dir.resolve("proc/" + process)).resolve("mountinfo"), List.of(lines));
     }
 
-    private static String mount(String point, String fileSystem) { return FakeKubelet.line(Path.of(point), fileSystem, true); }
+    private static String mount(String point, String fileSystem) {
+        return FakeKubelet.line(Path.of(point), fileSystem, true);
+    }
 
     private void container(String line) throws IOException {
         table(77, mount("/etc/hosts", "8:1 /var/lib/kubelet/pods/db/etc-hosts ext4 /dev/sda1 rw"), line);
@@ -52,8 +54,10 @@ class NetworkMountsTest {
 
     @Test
     void the_node_reports_its_own_writable_network_mounts() throws IOException {
-        table(1, mount("/", "8:1 / ext4 /dev/sda1 rw"), mount("/mnt/nas", EXPORT), mount("/mnt/gluster", "0:62 / fuse.glusterfs g:/v rw"),
-                mount("/var/lib/lxcfs", "0:63 / fuse.lxcfs lxcfs rw"), mount("/mnt/media", "0:64 / cifs //nas/media ro"),
+        table(1, mount("/", "8:1 / ext4 /dev/sda1 rw"), mount("/mnt/nas", EXPORT),
+                mount("/mnt/gluster", "0:62 / fuse.glusterfs g:/v rw"),
+                mount("/var/lib/lxcfs", "0:63 / fuse.lxcfs lxcfs rw"),
+                mount("/mnt/media", "0:64 / cifs //nas/media ro"),
                 mount("/var/lib/kubelet/pods/web/volumes/kubernetes.io~nfs/files", EXPORT));
 
         assertThat(report().networkMounts()).isEqualTo(Map.of("/mnt/nas", "nfs4", "/mnt/gluster", "fuse.glusterfs"));
@@ -86,7 +90,8 @@ class NetworkMountsTest {
 
     @Test
     void a_volume_that_the_kubelet_has_mounted_from_the_same_export_is_no_host_path() throws IOException {
-        table(1, mount("/mnt/nas", EXPORT), mount("/var/lib/kubelet/pods/db/volumes/kubernetes.io~nfs/data", "0:61 /db nfs4 nas:/db rw,hard"),
+        table(1, mount("/mnt/nas", EXPORT),
+                mount("/var/lib/kubelet/pods/db/volumes/kubernetes.io~nfs/data", "0:61 /db nfs4 nas:/db rw,hard"),
                 mount("/var/lib/kubelet/pods/db/volume-subpaths/data/db/0", "0:61 /db/wal nfs4 nas:/db rw,hard"));
         container(mount("/wal", "0:61 /db/wal nfs4 nas:/db rw,hard"));
 

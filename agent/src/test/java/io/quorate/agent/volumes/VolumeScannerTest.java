@@ -28,7 +28,8 @@ class VolumeScannerTest {
     }
 
     private PodVolumes scan(Path... known) throws IOException {
-        return kubelet.scanner().scan(POD, Stream.of(known).map(Path::toString).collect(Collectors.toSet()), Set.of(POD, "companion"));
+        return kubelet.scanner().scan(POD, Stream.of(known).map(Path::toString).collect(Collectors.toSet()),
+                Set.of(POD, "companion"));
     }
 
     @Test
@@ -36,7 +37,8 @@ class VolumeScannerTest {
         kubelet.mount(kubelet.staging(), BLOCK);
         kubelet.mount(data, BLOCK);
 
-        assertThat(scan().mounts()).map(Mount::point).containsExactlyInAnyOrder(data.toString(), kubelet.staging().toString());
+        assertThat(scan().mounts()).map(Mount::point).containsExactlyInAnyOrder(data.toString(),
+                kubelet.staging().toString());
         assertThat(scan().whyNotFlushable()).isEmpty();
     }
 
@@ -44,7 +46,8 @@ class VolumeScannerTest {
     void volumes_that_cannot_write_late_are_left_alone() throws IOException {
         kubelet.mount(kubelet.volume(POD, "secrets"), "0:70 / tmpfs tmpfs rw");
         kubelet.mount(kubelet.volume(POD, "snapshot"), "252:32 / xfs /dev/rbd2 ro");
-        kubelet.mount(kubelet.podDirectory(POD).resolve("volumes/kubernetes.io~local-volume/ssd"), "8:17 / ext4 /dev/sdb1 rw");
+        kubelet.mount(kubelet.podDirectory(POD).resolve("volumes/kubernetes.io~local-volume/ssd"),
+                "8:17 / ext4 /dev/sdb1 rw");
         kubelet.list(Files.createDirectories(kubelet.volume(POD, "socket")), "8:1 /run/spire ext4 /dev/sda1 rw", false);
         kubelet.mount(kubelet.volume("other", "data"), BLOCK);
 

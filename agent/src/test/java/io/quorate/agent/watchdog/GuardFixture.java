@@ -77,7 +77,9 @@ abstract class GuardFixture {
         var processes = new PodProcesses(permits, pod.cgroupRoot());
         feeder = new WatchdogFeeder(ledger, files, device, TIMEOUT, host, errors::add);
         tracker = new VolumeTracker(ledger, kubelet.scanner(), processes, host,
-                pods -> flushes.add(new GroupFlush(pods, ledger, kubelet.scanner(), processes, mount -> fileSystems.flush(mount))), errors::add);
+                pods -> flushes.add(
+                        new GroupFlush(pods, ledger, kubelet.scanner(), processes, mount -> fileSystems.flush(mount))),
+                errors::add);
     }
 
     Permit permit() { return new Permit("group", 7, "boot", now.plus(HOLD), false); }
@@ -112,5 +114,7 @@ abstract class GuardFixture {
 
     WatchStatus status(String podUid) throws IOException { return files.readStatuses().get(podUid).orElseThrow(); }
 
-    boolean isRevoked(FakePod other) throws IOException { return permits.readAll().get(other.uid()).orElseThrow().revoked(); }
+    boolean isRevoked(FakePod other) throws IOException {
+        return permits.readAll().get(other.uid()).orElseThrow().revoked();
+    }
 }

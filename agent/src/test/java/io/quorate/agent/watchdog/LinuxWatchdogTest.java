@@ -23,7 +23,8 @@ class LinuxWatchdogTest {
     private void assertRefused(String message) {
         var watchdog = new LinuxWatchdog(root, Path.of("/dev/watchdog"));
 
-        assertThatThrownBy(() -> watchdog.feed(Duration.ofSeconds(5))).hasMessageStartingWith("/dev/watchdog ").hasMessageContaining(message);
+        assertThatThrownBy(() -> watchdog.feed(Duration.ofSeconds(5))).hasMessageStartingWith("/dev/watchdog ")
+                .hasMessageContaining(message);
         assertThatCode(watchdog::disarm).doesNotThrowAnyException();
     }
 

@@ -106,7 +106,8 @@ class VolumeTrackerTest extends GuardFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {BLOCK + "|true|false", BLOCK + "|false|true", NFS + "|true|true"})
-    void a_flushed_block_volume_that_is_still_mounted_a_minute_after_the_move_ends_in_a_reset(String fileSystem, boolean moved, boolean fed)
+    void a_flushed_block_volume_that_is_still_mounted_a_minute_after_the_move_ends_in_a_reset(String fileSystem,
+            boolean moved, boolean fed)
             throws IOException {
         start(pod, fileSystem);
         loseVotes();

@@ -42,7 +42,8 @@ class WatchSupervisorTest {
     private static final String POD = "db-0";
     private static final Duration NOW = Duration.ofSeconds(100);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final Watch VALID = new Watch(new Permit(GROUP, 1, "boot", NOW.plusSeconds(3), false), TIMEOUT, false);
+    private static final Watch VALID = new Watch(new Permit(GROUP, 1, "boot", NOW.plusSeconds(3), false), TIMEOUT,
+            false);
     private static final WatchStatus ARMED = WatchStatus.first("boot").armedUnder(1);
 
     @TempDir
@@ -55,11 +56,13 @@ class WatchSupervisorTest {
 
     @BeforeEach
     void startAgent() throws IOException {
-        voting = new VotingService(VoterStateStore.open(dir.resolve("state"), "w1"), () -> NOW, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        voting = new VotingService(VoterStateStore.open(dir.resolve("state"), "w1"), () -> NOW,
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         files = new WatchFiles(dir.resolve("watchdog"));
         var host = new Host(dir, "boot", () -> NOW);
         watches = new WatchSupervisor(files, voting, host);
-        pods = new PodSupervisor(voting, new PermitStore(dir.resolve("permits"), System.out::println), new ReleasedPodStore(dir.resolve("released")), watches, host);
+        pods = new PodSupervisor(voting, new PermitStore(dir.resolve("permits"), System.out::println),
+                new ReleasedPodStore(dir.resolve("released")), watches, host);
         assign(true);
     }
 
@@ -69,7 +72,8 @@ class WatchSupervisorTest {
     private void assign(boolean active) throws IOException {
         var config = new VotingConfig(1, List.of(voting.self(), new Member("w2", 2), new Member("w3", 3)),
                 LeaseTiming.of(LeaseTiming.DEFAULT_HOLD).withWatchdog(TIMEOUT));
-        voting.assign(new Assignment(GROUP, "shop/db", "key", Map.of(), 1, Optional.of(config).filter(_ -> active), false, 0, Map.of(),
+        voting.assign(new Assignment(GROUP, "shop/db", "key", Map.of(), 1, Optional.of(config).filter(_ -> active),
+                false, 0, Map.of(),
                 active ? Set.of(POD) : Set.of()));
     }
 
@@ -77,7 +81,8 @@ class WatchSupervisorTest {
     void an_assigned_pod_gets_a_watch_before_the_kubelet_knows_it() throws IOException {
         pods.reconcile();
 
-        assertThat(files.readWatches()).isEqualTo(Map.of(POD, Optional.of(new Watch(VALID.permit().asExpired(), TIMEOUT, false))));
+        assertThat(files.readWatches())
+                .isEqualTo(Map.of(POD, Optional.of(new Watch(VALID.permit().asExpired(), TIMEOUT, false))));
     }
 
     @Test
@@ -97,7 +102,8 @@ class WatchSupervisorTest {
     /** Releases are persisted in order, so that of another group shows that none is pending. */
     private boolean releasedAfterPendingWrites() throws IOException {
         var other = UUID.randomUUID().toString();
-        voting.assign(new Assignment(other, "shop/other", "key", Map.of(), 1, voting.leaseHolder(GROUP).map(LeaseHolder::config), false, 0, Map.of(), Set.of()));
+        voting.assign(new Assignment(other, "shop/other", "key", Map.of(), 1,
+                voting.leaseHolder(GROUP).map(LeaseHolder::config), false, 0, Map.of(), Set.of()));
         voting.releaseLease(other, 1);
         await().pollInterval(Duration.ofMillis(5)).until(() -> voting.leaseHolder(other).orElseThrow().released());
         return voting.leaseHolder(GROUP).orElseThrow().released();
@@ -130,7 +136,8 @@ class WatchSupervisorTest {
         pods.removeGroup(GROUP, true);
         voting.remove(GROUP);
         pods.reconcile();
-        assertThat(files.readWatches()).isEqualTo(Map.of(POD, Optional.of(new Watch(VALID.permit().asExpired(), TIMEOUT, true))));
+        assertThat(files.readWatches())
+                .isEqualTo(Map.of(POD, Optional.of(new Watch(VALID.permit().asExpired(), TIMEOUT, true))));
 
         files.statuses.put(POD, ARMED.advancedTo(WatchStatus.Phase.UNMOUNTED).format());
         pods.reconcile();

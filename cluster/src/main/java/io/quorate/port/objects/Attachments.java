@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.port.Api;
+import io.quorate.port.ApiException;
 import io.quorate.port.ApiReader;
 import java.util.Collection;
 import java.util.Collections;
@@ -14,12 +15,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds and deletes VolumeAttachments. They represent CSI volumes that the storage system attaches to a node and can detach
  * from it.
  */
 public final class Attachments {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Attachments.class);
 
     /** The CSI external-attacher adds this finalizer only if the driver really has something to detach. */
     private static final String ATTACHER_FINALIZER_PREFIX = "external-attacher/";
@@ -60,6 +65,17 @@ public final class Attachments {
         var node = pod.getSpec().getNodeName();
         volumes.forEach(volume -> api.deleteVolumeAttachment(volume.attachmentName(node)));
         VolumesInUse.release(api, node, volumes);
+    }
+
+    /** The same for a node that is off. A failure only delays the next node's attachment, so it does not hold up the failover. */
+    public static void tryToDetachAll(Api api, Pod pod) {
+        try {
+            detachAll(api, pod);
+        } catch (ApiException e) {
+            LOG.warn("Cannot detach the volumes of pod {} from node {}, so they may need six minutes to move: {}",
+                    pod.getMetadata().getName(),
+                    pod.getSpec().getNodeName(), e.getMessage());
+        }
     }
 
     /**

@@ -99,14 +99,17 @@ class SharedVolumesTest {
 
     @Test
     void a_volume_that_is_certainly_shared_is_named_before_one_that_is_not_bound() {
-        var shared = shared(SharedVolumes.DEFAULT, "persistentVolumeClaim: {claimName: new}}, {name: files, nfs: {server: nas, path: /}");
+        var shared = shared(SharedVolumes.DEFAULT,
+                "persistentVolumeClaim: {claimName: new}}, {name: files, nfs: {server: nas, path: /}");
 
-        assertThat(shared.values()).containsExactly(new SharedVolume("volume files is a writable inline volume that other nodes can mount", true));
+        assertThat(shared.values()).containsExactly(
+                new SharedVolume("volume files is a writable inline volume that other nodes can mount", true));
     }
 
     @Test
     void a_claim_that_is_not_bound_may_still_turn_out_exclusive() {
-        assertThat(shared(SharedVolumes.DEFAULT, "persistentVolumeClaim: {claimName: new}").values()).singleElement().returns(false, SharedVolume::certain);
+        assertThat(shared(SharedVolumes.DEFAULT, "persistentVolumeClaim: {claimName: new}").values()).singleElement()
+                .returns(false, SharedVolume::certain);
     }
 
     @Test
@@ -125,7 +128,8 @@ class SharedVolumesTest {
                   - {name: data, persistentVolumeClaim: {claimName: data}}
                 """, Pod.class));
 
-        var paths = SharedVolumes.hostPaths(new KubernetesApi(client, "quorate-system"), List.of(ObjectTrimmer.trim(pod)));
+        var paths = SharedVolumes.hostPaths(new KubernetesApi(client, "quorate-system"),
+                List.of(ObjectTrimmer.trim(pod)));
 
         assertThat(paths).isEqualTo(Map.of("u1", List.of("/mnt/wal", "/mnt/local")));
     }

@@ -1,6 +1,8 @@
 package io.quorate.port.objects;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -11,6 +13,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.quorate.fixture.Manifests;
+import io.quorate.port.ApiException;
 import io.quorate.port.client.KubernetesApi;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -84,6 +87,18 @@ class AttachmentsTest {
                 createPod("db-0", "db", "w1", "data", "Running"));
 
         assertThat(client.storage().v1().volumeAttachments().list().getItems()).isEmpty();
+    }
+
+    @Test
+    void a_failed_detach_from_a_node_that_is_off_is_only_logged() {
+        createVolumeAttachedToW1("ReadWriteOnce");
+        server.expect().delete().withPath("/apis/storage.k8s.io/v1/volumeattachments/" + ATTACHMENT)
+                .andReturn(403, "forbidden").always();
+        var api = new KubernetesApi(client, "quorate-system");
+        var pod = createPod("db-0", "db", "w1", "data", "Running");
+
+        assertThatThrownBy(() -> Attachments.detachAll(api, pod)).isInstanceOf(ApiException.class);
+        assertThatCode(() -> Attachments.tryToDetachAll(api, pod)).doesNotThrowAnyException();
     }
 
     private void createVolumeAttachedToW1(String mode) {

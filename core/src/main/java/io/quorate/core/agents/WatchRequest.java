@@ -35,7 +35,8 @@ public record WatchRequest(Optional<Boolean> needed, List<String> stoppedPods) {
      * missed the stop would keep the pod's watch, which no flush can satisfy.
      */
     public WatchRequest after(WatchRequest earlier) {
-        var kept = earlier.stoppedPods.stream().filter(pod -> needed.orElse(true) && !stoppedPods.contains(pod)).limit(MAX_EARLIER_PODS);
+        var kept = earlier.stoppedPods.stream().filter(pod -> needed.orElse(true) && !stoppedPods.contains(pod))
+                .limit(MAX_EARLIER_PODS);
         return new WatchRequest(needed, Stream.concat(stoppedPods.stream(), kept).toList());
     }
 

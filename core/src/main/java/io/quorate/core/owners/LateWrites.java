@@ -51,12 +51,12 @@ public final class LateWrites {
                 .map(voting -> voting.volumes().watched().get(instance.podUid()));
     }
 
-    
-
     /** Returns whether the instance runs under a config with a watchdog, and its agent takes part. It need not be armed. */
     public static boolean usesWatchdog(Situation s, Instance instance) {
-        var assigned = s.record().claim().filter(claim -> claim.epoch() == s.record().epoch() && claim.node().equals(instance.node()));
-        return assigned.isPresent() && s.record().guards(instance) && s.record().mandate().flatMap(VotingRecord::config).filter(VotingConfig::hasWatchdog).isPresent()
+        var assigned = s.record().claim()
+                .filter(claim -> claim.epoch() == s.record().epoch() && claim.node().equals(instance.node()));
+        return assigned.isPresent() && s.record().guards(instance)
+                && s.record().mandate().flatMap(VotingRecord::config).filter(VotingConfig::hasWatchdog).isPresent()
                 && s.state().agents().storage().watchdog().isPresent();
     }
 

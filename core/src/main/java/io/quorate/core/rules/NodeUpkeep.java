@@ -171,7 +171,9 @@ public final class NodeUpkeep {
      */
     public static List<Step> givenUp(Situation s) {
         // A higher epoch would end the lease of a terminating pod, and so risk a reset of its node.
-        return Lists.any(s.record().unsettled(), i -> LateWrites.usesWatchdog(s, i)) ? List.of() : givenUp(s, s.state().nodes().keySet());
+        return Lists.any(s.record().unsettled(), i -> LateWrites.usesWatchdog(s, i))
+                ? List.of()
+                : givenUp(s, s.state().nodes().keySet());
     }
 
     /** The same for room on some nodes. */

@@ -36,7 +36,9 @@ final class VolumeRecordUpdates {
                 config -> config.epoch() == reported.armedEpoch() && config.timing().watchdog().equals(timeout));
         // The guard disarms the watchdog after the unmount, which is harmless only if the pod cannot start again.
         var disarmed = reported.unmounted() && s.state().pod(pod).filter(p -> !p.deleted()).isPresent();
-        return armed && !disarmed && storage.obstacle(pod).isEmpty() ? Optional.of(reported.bootId()) : Optional.empty();
+        return armed && !disarmed && storage.obstacle(pod).isEmpty()
+                ? Optional.of(reported.bootId())
+                : Optional.empty();
     }
 
     /** The node's mount table answers before the pod starts. Only the mounts of its containers reveal a path that is a symbolic link. */

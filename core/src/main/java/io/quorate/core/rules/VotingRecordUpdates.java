@@ -106,7 +106,8 @@ final class VotingRecordUpdates {
         var unchanged = pods.equals(recordedPods) && confirmed.equals(recorded)
                 && previousConfigs.equals(recorded.map(VotingRecord::previousConfigs).orElse(List.of()));
         var volumes = recorded.map(VotingRecord::volumes).orElse(VolumeRecord.NONE).of(pods);
-        return withVolumes(s, record, new VotingRecord(reported.epoch(), reported.config(), pods, previousConfigs, volumes), !unchanged);
+        return withVolumes(s, record,
+                new VotingRecord(reported.epoch(), reported.config(), pods, previousConfigs, volumes), !unchanged);
     }
 
     /** Returns whether the pod has never been bound, can be frozen, and cannot start before the agent has admitted it. */

@@ -17,7 +17,8 @@ public record NodeStorage(Optional<String> watchdog, Map<String, String> network
     /** Also the report of an agent of 0.2.0 or earlier. */
     public static final NodeStorage NONE = new NodeStorage(Optional.empty(), Map.of(), Map.of());
     /** Stands in for an agent that has not reported to this operator. It may have a watchdog. */
-    public static final NodeStorage UNREPORTED = new NodeStorage(Optional.of("its agent has not reported yet"), Map.of(), Map.of());
+    public static final NodeStorage UNREPORTED = new NodeStorage(Optional.of("its agent has not reported yet"),
+            Map.of(), Map.of());
 
     /**
      * @param armedEpoch the epoch under which the guard has armed the watchdog for the pod, or 0

@@ -52,17 +52,22 @@ class GroupReportsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, true, false, true", "true, false, true, false", "false, true, true, false", ", true, true, true", ", true, false, false",
+    @CsvSource({"true, true, false, true", "true, false, true, false", "false, true, true, false", ", true, true, true",
+            ", true, false, false",
             "true, , true, true", "true, , false, false"})
-    void a_new_epoch_has_the_watchdog_if_it_is_needed_and_supported_and_keeps_what_is_unknown(Boolean needed, Boolean supported, boolean had,
+    void a_new_epoch_has_the_watchdog_if_it_is_needed_and_supported_and_keeps_what_is_unknown(Boolean needed,
+            Boolean supported, boolean had,
             boolean expected) {
         var reported = GivenReports.ofRunningGroup("[{ago: 1s, from: n1, lease: true}]").at(Duration.ZERO);
         var agent = reported.latest().byNode().get("n1");
         var config = reported.reportedConfig().orElseThrow();
         var watched = config.timing().withWatchdog(Duration.ofSeconds(5));
-        var agents = Stream.ofNullable(supported).collect(Collectors.toMap(_ -> "n1", has -> new AgentReport(agent.member(), agent.address(),
-                agent.receivedAt(), "", Optional.empty(), Map.of(), VoteHealth.NONE, has ? new NodeStorage(Optional.of(""), Map.of(), Map.of()) : NodeStorage.NONE)));
-        var group = new GroupReports(reported.uid(), reported.record(), new WatchRequest(Optional.ofNullable(needed), List.of()),
+        var agents = Stream.ofNullable(supported)
+                .collect(Collectors.toMap(_ -> "n1", has -> new AgentReport(agent.member(), agent.address(),
+                        agent.receivedAt(), "", Optional.empty(), Map.of(), VoteHealth.NONE,
+                        has ? new NodeStorage(Optional.of(""), Map.of(), Map.of()) : NodeStorage.NONE)));
+        var group = new GroupReports(reported.uid(), reported.record(),
+                new WatchRequest(Optional.ofNullable(needed), List.of()),
                 new LatestReports(agents, Duration.ZERO, Duration.ZERO, Optional.empty()));
 
         var timing = group.timing(watched, Optional.of(had ? new VotingConfig(2, config.voters(), watched) : config));

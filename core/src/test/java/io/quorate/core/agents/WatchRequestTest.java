@@ -36,12 +36,14 @@ class WatchRequestTest {
 
     @Test
     void a_group_that_names_its_evidence_risks_no_reset() {
-        assertThat(request("group: {nodes: [n1, n2, n3], accepts: [SelfFenced]}\n" + RECORD + POD + SHARED).needed()).contains(false);
+        assertThat(request("group: {nodes: [n1, n2, n3], accepts: [SelfFenced]}\n" + RECORD + POD + SHARED).needed())
+                .contains(false);
     }
 
     @Test
     void a_group_that_could_not_accept_a_seal_anyway_risks_no_reset() {
-        assertThat(request(GROUP + RECORD + "pods: {db-0: \"gated, held\"}\n" + SHARED).needed()).as("no agent volume").contains(false);
+        assertThat(request(GROUP + RECORD + "pods: {db-0: \"gated, held\"}\n" + SHARED).needed()).as("no agent volume")
+                .contains(false);
         assertThat(request(GROUP + RECORD + POD + SHARED + "runtimeClasses: {db-0: kata}").needed()).contains(false);
         assertThat(request(GROUP + POD + SHARED + """
                 record: {epoch: 1, claim: held n1, instances: [db-0 on n1], votes: {pods: [db-0], networkPaths: {db-0: NFS}}}
@@ -63,7 +65,8 @@ class WatchRequestTest {
             db-0 on n1, stopped by NeverBound | gated, held, deleted                             | true
             """)
     void a_pod_has_stopped_once_its_kubelet_or_the_record_says_so(String instance, String pod, boolean stopped) {
-        var request = request(GROUP + "record: {epoch: 1, claim: held n1, instances: ['%s']}\npods: {db-0: '%s'}".formatted(instance, pod));
+        var request = request(GROUP
+                + "record: {epoch: 1, claim: held n1, instances: ['%s']}\npods: {db-0: '%s'}".formatted(instance, pod));
 
         assertThat(request.stoppedPods().contains("db-0")).isEqualTo(stopped);
     }

@@ -52,7 +52,8 @@ class LeaseTimingTest {
 
     @ParameterizedTest
     @CsvSource({"6, 5, 19819", "6, 10, 31637", "3, 5, 16819", "18, 5, 31819"})
-    void a_watchdog_lengthens_the_lock_by_two_timeouts_and_the_drift_but_not_the_hold(int hold, int timeout, long lockMillis) {
+    void a_watchdog_lengthens_the_lock_by_two_timeouts_and_the_drift_but_not_the_hold(int hold, int timeout,
+            long lockMillis) {
         var plain = LeaseTiming.of(Duration.ofSeconds(hold));
 
         var watched = plain.withWatchdog(Duration.ofSeconds(timeout));
@@ -63,16 +64,19 @@ class LeaseTimingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"6, 4000, from 5s to 10s", "6, 11000, from 5s to 10s", "6, 5500, whole seconds", "7, 10000, agent.hold to at most 6s",
+    @CsvSource({"6, 4000, from 5s to 10s", "6, 11000, from 5s to 10s", "6, 5500, whole seconds",
+            "7, 10000, agent.hold to at most 6s",
             "19, 5000, agent.hold to at most 18s"})
     void a_watchdog_timeout_that_does_not_fit_is_rejected(int hold, int timeoutMillis, String remedy) {
-        assertThatThrownBy(() -> LeaseTiming.of(Duration.ofSeconds(hold)).withWatchdog(Duration.ofMillis(timeoutMillis)))
+        assertThatThrownBy(
+                () -> LeaseTiming.of(Duration.ofSeconds(hold)).withWatchdog(Duration.ofMillis(timeoutMillis)))
                 .hasMessageContainingAll("agent.watchdog.timeout is " + timeoutMillis + "ms", remedy);
     }
 
     @Test
     void a_lock_without_time_for_the_reset_is_rejected() {
-        assertThatThrownBy(() -> new LeaseTiming(Duration.ofSeconds(6), Duration.ofSeconds(8), Optional.of(Duration.ofSeconds(5))))
+        assertThatThrownBy(
+                () -> new LeaseTiming(Duration.ofSeconds(6), Duration.ofSeconds(8), Optional.of(Duration.ofSeconds(5))))
                 .hasMessageContaining("the watchdog's reset");
     }
 }

@@ -202,10 +202,12 @@ class ChartTest {
     @Test
     void only_a_watchdog_makes_the_guard_privileged(ControlPlane plane) throws IOException {
         var without = agentPod(HelmChart.dryRun(plane));
-        var with = agentPod(HelmChart.dryRun(plane, "--set", "agent.watchdog.device=/dev/watchdog1,agent.watchdog.timeout=10s"));
+        var with = agentPod(
+                HelmChart.dryRun(plane, "--set", "agent.watchdog.device=/dev/watchdog1,agent.watchdog.timeout=10s"));
 
         assertThat(without.findValues("privileged")).isEmpty();
-        assertThat(without.at("/containers/1/volumeMounts").findValuesAsText("mountPath")).containsExactly("/run/quorate", "/host/cgroup");
+        assertThat(without.at("/containers/1/volumeMounts").findValuesAsText("mountPath"))
+                .containsExactly("/run/quorate", "/host/cgroup");
         assertThat(with.at("/containers/0/securityContext")).isEqualTo(without.at("/containers/0/securityContext"));
         assertThat(with.at("/containers/1/securityContext/privileged").asBoolean()).isTrue();
         assertThat(with.at("/containers/1/args").valueStream().map(JsonNode::asText)).endsWith("/dev/watchdog1", "10");
@@ -239,7 +241,8 @@ class ChartTest {
     /** Setting a value to null removes it, as {@code helm upgrade --reuse-values} from 0.1.0 does. */
     @Test
     void values_that_an_older_release_did_not_have_get_their_defaults(ControlPlane plane) throws IOException {
-        var absent = new String[]{"--set", "operator.logLevel=null,agent.logLevel=null,agent.watchdog=null,networkPolicy=null"};
+        var absent = new String[]{"--set",
+                "operator.logLevel=null,agent.logLevel=null,agent.watchdog=null,networkPolicy=null"};
 
         assertThat(HelmChart.template(plane, absent)).isEqualTo(HelmChart.template(plane));
         assertThat(logLevels(HelmChart.dryRun(plane, absent)))
