@@ -182,9 +182,7 @@ public final class PodSupervisor implements StartGate {
      * @param deleted true if the group was deleted, false if it continues without this node
      */
     public void removeGroup(String groupUid, boolean deleted) throws IOException {
-        if (deleted) {
-            watches.release(groupUid);
-        }
+        watches.removeGroup(groupUid, deleted);
         for (var pod : permits.readAll().entrySet()) {
             var permit = pod.getValue().filter(p -> p.groupUid().equals(groupUid) && !p.revoked());
             if (permit.isPresent()) {

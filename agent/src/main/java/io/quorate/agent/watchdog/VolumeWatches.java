@@ -16,7 +16,7 @@ public interface VolumeWatches {
         public Set<String> groups() { return Set.of(); }
 
         @Override
-        public void release(String groupUid) {}
+        public void removeGroup(String groupUid, boolean deleted) {}
 
         @Override
         public boolean canHandOver() { return true; }
@@ -31,8 +31,11 @@ public interface VolumeWatches {
     /** Returns the UIDs of the groups that have a watch on this node. */
     Set<String> groups() throws IOException;
 
-    /** Ends the valid watches of a deleted group, whose pods keep running. */
-    void release(String groupUid) throws IOException;
+    /**
+     * Settles the watches of a group that no longer concerns this node. If the group was deleted, a valid watch ends at once, because
+     * its pod keeps running. Every other watch ends with the unmount.
+     */
+    void removeGroup(String groupUid, boolean deleted) throws IOException;
 
     /** Returns whether no watch would expire if this agent left the node to the one that is waiting for it. */
     boolean canHandOver() throws IOException;

@@ -21,8 +21,8 @@ public final class WatchSupervisor implements VolumeWatches {
     private final WatchFiles files;
     private final VotingService voting;
     private final Host host;
-    /** The deleted groups whose assignment has not been removed yet. They must get no new watch. */
-    private final Set<String> releasedGroups = new HashSet<>();
+    /** The removed groups whose assignment is still in memory. It no longer applies to their watches. */
+    private final Set<String> removedGroups = new HashSet<>();
 
     public WatchSupervisor(WatchFiles files, VotingService voting, Host host) {
         this.files = files;
@@ -33,7 +33,7 @@ public final class WatchSupervisor implements VolumeWatches {
     @Override
     public synchronized void renew() throws IOException {
         voting.setWatchdogUsable(files.deviceProblem().isEmpty());
-        releasedGroups.removeIf(groupUid -> voting.assignment(groupUid).isEmpty());
+        removedGroups.removeIf(groupUid -> voting.assignment(groupUid).isEmpty());
         var previous = files.readWatches();
         var statuses = files.readStatuses();
         var next = new HashMap<String, Watch>();
@@ -42,7 +42,7 @@ public final class WatchSupervisor implements VolumeWatches {
                         .filter(status -> status.phase() == WatchStatus.Phase.UNMOUNTED).isPresent()))
                 .ifPresent(w -> next.put(pod, w)));
         for (var assignment : voting.assignments()) {
-            if (!releasedGroups.contains(assignment.groupUid())) {
+            if (!removedGroups.contains(assignment.groupUid())) {
                 assignment.pods().forEach(
                         pod -> renewal(assignment).first(pod).ifPresent(watch -> next.putIfAbsent(pod, watch)));
             }
@@ -61,12 +61,13 @@ public final class WatchSupervisor implements VolumeWatches {
     }
 
     private Optional<Watch> next(String pod, Watch previous, boolean unmounted) {
-        var assignment = voting.assignment(previous.permit().groupUid());
+        var assignment = voting.assignment(previous.permit().groupUid())
+                .filter(a -> !removedGroups.contains(a.groupUid()));
         if (assignment.isPresent()) {
             return renewal(assignment.get()).next(pod, previous, unmounted);
         }
-        // The assignment may return in time, for example after a failed write.
-        return isValid(previous) ? Optional.of(previous) : Optional.of(previous.asStopped()).filter(_ -> !unmounted);
+        // A missing assignment does not show that the pod has stopped. It may return, for example after a failed write.
+        return Optional.of(previous).filter(_ -> !unmounted);
     }
 
     private boolean isValid(Watch watch) { return watch.permit().isValid(host.bootId(), host.uptime().get()); }
@@ -90,11 +91,14 @@ public final class WatchSupervisor implements VolumeWatches {
     }
 
     @Override
-    public synchronized void release(String groupUid) throws IOException {
-        releasedGroups.add(groupUid);
-        for (var watch : files.readWatches().entrySet()) {
-            if (watch.getValue().filter(w -> w.permit().groupUid().equals(groupUid) && isValid(w)).isPresent()) {
-                files.watches.remove(watch.getKey());
+    public synchronized void removeGroup(String groupUid, boolean deleted) throws IOException {
+        removedGroups.add(groupUid);
+        for (var pod : files.readWatches().entrySet()) {
+            var watch = pod.getValue().filter(w -> w.permit().groupUid().equals(groupUid));
+            if (watch.filter(w -> deleted && isValid(w)).isPresent()) {
+                files.watches.remove(pod.getKey());
+            } else if (watch.isPresent()) {
+                files.watches.put(pod.getKey(), watch.get().asStopped().format());
             }
         }
     }

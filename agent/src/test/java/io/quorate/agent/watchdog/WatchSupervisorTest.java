@@ -120,13 +120,14 @@ class WatchSupervisorTest {
     }
 
     @Test
-    void a_valid_watch_bridges_a_missing_assignment() throws IOException {
-        files.watches.put(POD, VALID.format());
+    void a_missing_assignment_does_not_change_a_watch() throws IOException {
+        pods.reconcile();
+        var before = files.readWatches();
         voting.remove(GROUP);
 
         pods.reconcile();
 
-        assertThat(files.readWatches()).isEqualTo(Map.of(POD, Optional.of(VALID)));
+        assertThat(files.readWatches()).isEqualTo(before).hasSize(1);
     }
 
     @Test
