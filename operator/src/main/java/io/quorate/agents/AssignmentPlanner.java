@@ -48,6 +48,9 @@ public final class AssignmentPlanner {
                 .flatMap(cfg -> Stream.concat(cfg.voters().stream(), recordedVoters(record))).map(Member::node)
                 .forEach(nodes::add);
         runningClaim.map(Claim::node).ifPresent(nodes::add);
+        // A node that is no longer an owner must still learn that its claim has ended, or it would keep its watchdog armed.
+        record.claim().filter(_ -> recorded.filter(VotingConfig::hasWatchdog).isPresent()).map(Claim::node)
+                .ifPresent(nodes::add);
         nodes.retainAll(agents.keySet());
         var settledEpochs = settledEpochs(record);
         var addresses = nodes.stream().map(agents::get)

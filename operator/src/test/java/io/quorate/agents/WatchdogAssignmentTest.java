@@ -51,6 +51,16 @@ class WatchdogAssignmentTest {
     }
 
     @Test
+    void a_node_that_is_no_longer_an_owner_learns_that_its_claim_has_ended() throws InterruptedException {
+        var left = plan("""
+                group: {nodes: [w2, w3, w4]}
+                record: {epoch: 2, claim: released w1 because OwnerRemoved, votes: {pods: [], watchdog: 5}}
+                """, WITH_WATCHDOG);
+
+        assertThat(left.config()).isEmpty();
+    }
+
+    @Test
     void the_node_learns_that_its_kubelet_has_stopped_the_pod_although_the_record_is_unchanged()
             throws InterruptedException {
         assertThat(plan(STARTING + SHARED, WITH_WATCHDOG).stoppedPods()).isEmpty();
