@@ -62,7 +62,7 @@ public record LeaseTiming(Duration hold, Duration lock, Optional<Duration> watch
      */
     public LeaseTiming withWatchdog(Duration timeout) {
         var value = "agent.watchdog.timeout is " + timeout.toMillis() + "ms, which is ";
-        if (timeout.compareTo(MIN_WATCHDOG) < 0 || timeout.compareTo(MAX_WATCHDOG) > 0 || timeout.getNano() != 0) {
+        if (timeout.compareTo(MIN_WATCHDOG) < 0 || timeout.compareTo(MAX_WATCHDOG) > 0 || timeout.toMillisPart() != 0) {
             throw new IllegalArgumentException(value + "out of range. Set it to whole seconds from "
                     + MIN_WATCHDOG.toSeconds() + "s to " + MAX_WATCHDOG.toSeconds() + "s");
         }
