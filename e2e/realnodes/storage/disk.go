@@ -20,9 +20,6 @@ func (d disk) attachment() string { return d.image + "@" + d.node }
 
 // mount mounts the image through a new loop device, which the kernel releases after the last unmount.
 func (d disk) mount(target string) error {
-	if _, err := os.Stat(d.attachment()); err != nil {
-		return fmt.Errorf("the disk is not attached: %w", err)
-	}
 	image, err := os.OpenFile(d.image, os.O_RDWR, 0)
 	if err != nil {
 		return err

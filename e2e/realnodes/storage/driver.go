@@ -3,7 +3,7 @@ package main
 import (
 	"context"
 	"errors"
-
+	"fmt"
 	"os"
 	"path/filepath"
 	"syscall"
@@ -19,6 +19,8 @@ type driver struct {
 	registration.UnimplementedRegistrationServer
 	name string
 	disk disk
+	// attaches says whether the controller must attach the disk before a mount.
+	attaches bool
 }
 
 func (d driver) socket() string { return "/var/lib/kubelet/plugins_registry/" + d.name + ".sock" }
@@ -51,6 +53,9 @@ func (driver) NodeGetCapabilities(context.Context, *csi.NodeGetCapabilitiesReque
 func (d driver) NodePublishVolume(_ context.Context, request *csi.NodePublishVolumeRequest) (*csi.NodePublishVolumeResponse, error) {
 	if isMountPoint(request.TargetPath) {
 		return &csi.NodePublishVolumeResponse{}, nil
+	}
+	if _, err := os.Stat(d.disk.attachment()); d.attaches && err != nil {
+		return nil, fmt.Errorf("the disk is not attached: %w", err)
 	}
 	if err := os.MkdirAll(request.TargetPath, 0o755); err != nil {
 		return nil, err

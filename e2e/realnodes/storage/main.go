@@ -1,4 +1,4 @@
-// The storage side of the tests on real nodes: a CSI driver for one disk image, and a client that floods a CSI socket.
+// The storage side of the tests on real nodes: a CSI driver for one disk image, a watchdog, and a client that floods a CSI socket.
 package main
 
 import (
@@ -10,20 +10,29 @@ import (
 	"google.golang.org/grpc"
 )
 
-const usage = `usage: storage node DRIVER IMAGE NODE
+const usage = `usage: storage node DRIVER IMAGE NODE attachments|no-attachments
        storage controller DRIVER IMAGE exclusive|shared SOCKET
        storage disconnect IMAGE NODE
+       storage session IMAGE SOCKET
+       storage watchdog SOCKET
+       storage mount SOCKET PATH
        storage flood SOCKET`
 
 func main() {
 	var err error
 	switch args := os.Args[1:]; {
-	case len(args) == 4 && args[0] == "node":
-		err = driver{name: args[1], disk: disk{args[2], args[3]}}.serve()
+	case len(args) == 5 && args[0] == "node":
+		err = driver{name: args[1], disk: disk{args[2], args[3]}, attaches: args[4] == "attachments"}.serve()
 	case len(args) == 5 && args[0] == "controller":
 		err = controller{name: args[1], image: args[2], exclusive: args[3] == "exclusive"}.serve(args[4])
 	case len(args) == 3 && args[0] == "disconnect":
 		err = disk{args[1], args[2]}.disconnect()
+	case len(args) == 3 && args[0] == "session":
+		err = serveSession(args[2], args[1])
+	case len(args) == 2 && args[0] == "watchdog":
+		err = serveWatchdog(args[1])
+	case len(args) == 3 && args[0] == "mount":
+		err = mountFile(args[1], args[2])
 	case len(args) == 2 && args[0] == "flood":
 		flood(args[1])
 	default:

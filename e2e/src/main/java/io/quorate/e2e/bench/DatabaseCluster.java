@@ -15,6 +15,7 @@ import io.quorate.e2e.realnode.RealNode;
 import io.quorate.e2e.stacked.OperatorConnections;
 import io.quorate.e2e.stacked.StackedControlPlane;
 import io.quorate.e2e.storage.TestDisk;
+import io.quorate.e2e.storage.TestWatchdog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,6 +50,7 @@ public final class DatabaseCluster implements AutoCloseable {
     private Optional<StackedControlPlane> stacked = Optional.empty();
     private Optional<PlainSystem> plainStatefulSet = Optional.empty();
     private Optional<TestDisk> disk = Optional.empty();
+    private Optional<Watchdogs> watchdogs = Optional.empty();
     private final Path chart;
 
     /** Throws {@link Unmet} if this machine lacks a prerequisite. */
@@ -57,8 +59,9 @@ public final class DatabaseCluster implements AutoCloseable {
         if (layout == Layout.STACKED) {
             StackedControlPlane.check();
         }
-        if (layout.hasDisk()) {
-            TestDisk.prepare();
+        layout.disk().ifPresent(TestDisk::prepare);
+        if (layout.hasWatchdogs()) {
+            TestWatchdog.prepare();
         }
         var _ = Postgres.programs();
         if (Command.onPath("nft").isEmpty()) {
@@ -104,26 +107,36 @@ public final class DatabaseCluster implements AutoCloseable {
             node.load(image);
         });
         nodes.forEach(RealNode::awaitReady);
+        if (layout.hasWatchdogs()) {
+            watchdogs = Optional.of(new Watchdogs(plane, nodes));
+            cleanup.push(watchdogs.get()::close);
+        }
         plane.kubectl("cordon", NODES.getLast());
         plane.helm("install", "quorate", chart.toString(), "--namespace", INSTALLED, "--create-namespace", "--wait",
                 "--set",
                 "operator.image.repository=" + OperatorImage.REPOSITORY, "--set-string",
                 "operator.image.tag=" + OperatorImage.TAG, "--set",
-                "fencing.exclusiveDrivers={" + TestDisk.DRIVER + "}");
+                "fencing.exclusiveDrivers={" + TestDisk.EXCLUSIVE_DRIVER + "}", "--set-string",
+                "agent.watchdog.device=" + (layout.hasWatchdogs() ? TestWatchdog.DEVICE : ""));
         ClusterWait.until("new pods get the agent's volume",
                 () -> plane.kubectl("get", "csidriver", "quorate.io", "-o", "yaml").contains("agents: heard"));
         groups = new Groups(plane.client(), Postgres.NAMESPACE);
         clientNode = nodes.getLast();
         Postgres.loadImage(plane, programs, owners);
-        if (layout.hasDisk()) {
-            disk = Optional.of(new TestDisk(plane, owners, TestDisk.Mode.EXCLUSIVE));
-            cleanup.push(disk.get()::close);
-        }
+        disk = layout.disk().map(mode -> new TestDisk(plane, owners, mode));
+        disk.ifPresent(created -> cleanup.push(created::close));
         database = Postgres.inGroup(plane, disk);
         postgres = new PostgresClient(clientNode, database.data(), database.host());
     }
 
     StackedControlPlane stacked() { return stacked.orElseThrow(); }
+
+    TestDisk disk() { return disk.orElseThrow(); }
+
+    /** Returns whether the node has flushed or was reset after a time, or empty if the nodes have no watchdogs. */
+    Optional<SelfFence> selfFenceSince(RealNode node, Instant time) {
+        return watchdogs.map(all -> all.selfFenceSince(node, time));
+    }
 
     OperatorConnections operatorConnections() {
         return new OperatorConnections(owners, network.kubernetesService(), plane.client().pods().inNamespace(INSTALLED)

@@ -61,7 +61,7 @@ public sealed interface FailureSchedule {
             var remaining = new ArrayList<Scenario>();
             return Stream.generate(() -> {
                 if (remaining.isEmpty()) {
-                    remaining.addAll(layout.scenarios());
+                    remaining.addAll(layout.soaked());
                 }
                 return new Round(remaining.remove(random.nextInt(remaining.size())), random.nextInt(Integer.MAX_VALUE),
                         Duration.ofMillis(random.nextLong(DatabaseCluster.CALM.toMillis())),

@@ -6,10 +6,12 @@ import io.quorate.e2e.narrate.Timeline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** {@code e2e/bench outage} and {@code soak}: how long a client of PostgreSQL cannot commit after each failure. */
 public final class OutageBench implements DemoStory {
@@ -22,6 +24,7 @@ public final class OutageBench implements DemoStory {
     private final Check check;
     private final OutageFile file;
     private final Map<String, List<Run>> runs = new LinkedHashMap<>();
+    private final Map<String, Map<SelfFence, Integer>> selfFences = new LinkedHashMap<>();
 
     /** @param servedAfter the time from the failure until the end of the outage */
     private record Run(Duration outage, Duration servedAfter, boolean stays) {}
@@ -48,6 +51,11 @@ public final class OutageBench implements DemoStory {
         result.notes().forEach(timeline::tells);
         add(scenario.id(), scenario.description(), result.gap(), result.failedAt(),
                 scenario.outcome() == Scenario.Outcome.STAYS);
+        result.selfFence().ifPresent(selfFence -> {
+            timeline.tells(scenario.id() + ": the active node was " + selfFence.text);
+            selfFences.computeIfAbsent(scenario.description(), _ -> new EnumMap<>(SelfFence.class))
+                    .merge(selfFence, 1, Integer::sum);
+        });
         result.plainGap().ifPresent(
                 gap -> add(scenario.id() + "-statefulset", "  a plain StatefulSet on a node that returns", gap,
                         result.failedAt(), false));
@@ -81,6 +89,9 @@ public final class OutageBench implements DemoStory {
         var rows = new ArrayList<>(List.of(ROW.formatted("failure", "runs", "outage", "serves again after")));
         runs.forEach((row, results) -> rows.add(ROW.formatted(row, results.size(), medianAndWorst(results, Run::outage),
                 results.getFirst().stays() ? "stays" : medianAndWorst(results, Run::servedAfter))));
+        selfFences.forEach((row, counts) -> rows.add(counts.entrySet().stream()
+                .map(count -> count.getKey().text + " in " + count.getValue())
+                .collect(Collectors.joining(", ", row + ": the node was ", " of the runs."))));
         rows.add(cluster.commits() + " commits were acknowledged.");
         return rows;
     }

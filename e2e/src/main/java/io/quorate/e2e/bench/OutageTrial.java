@@ -22,11 +22,12 @@ public final class OutageTrial {
     /**
      * @param gap the longest time between two acknowledged commits, from the failure until after its repair
      * @param plainGap the same for a StatefulSet without Quorate, if the scenario has one
+     * @param selfFence what became of the node that was active, if the nodes have watchdogs
      * @param notes what the scenario has chosen for this run
      * @param problems lost rows, corruption, and anything else that must not happen
      */
-    public record Result(Instant failedAt, CommitGap gap, Optional<CommitGap> plainGap, List<String> notes,
-            List<String> problems) {}
+    public record Result(Instant failedAt, CommitGap gap, Optional<CommitGap> plainGap,
+            Optional<SelfFence> selfFence, List<String> notes, List<String> problems) {}
 
     final DatabaseCluster cluster;
     final Round round;
@@ -65,11 +66,15 @@ public final class OutageTrial {
                 "the instance was replaced");
         var gap = cluster.client().longestGapSince(failedAt);
         cluster.checkDisk().ifPresent(problems::add);
+        cluster.ownersExcept(active).stream()
+                .filter(node -> cluster.selfFenceSince(node, failedAt).equals(Optional.of(SelfFence.RESET)))
+                .forEach(node -> problems.add("the standby " + node.name() + " was reset"));
         cluster.client().lostRows().stream().findFirst()
                 .ifPresent(row -> problems.add("acknowledged rows are lost, the first is " + row));
         cluster.client().corruption().lines().forEach(line -> problems.add("pg_amcheck: " + line));
         return new Result(failedAt, gap,
-                plain.map(system -> system.client().longestGapSince(failedAt)), List.copyOf(notes),
+                plain.map(system -> system.client().longestGapSince(failedAt)),
+                cluster.selfFenceSince(active, failedAt), List.copyOf(notes),
                 List.copyOf(problems));
     }
 

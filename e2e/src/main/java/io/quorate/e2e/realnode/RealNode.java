@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,8 +52,11 @@ public final class RealNode implements AutoCloseable {
     private final List<Runnable> bootActions = new ArrayList<>();
     private final List<Runnable> powerOffActions = new ArrayList<>();
     private Optional<String> apiServer = Optional.empty();
-    private String bootId = "";
-    private ChildProcess process;
+    // A watchdog resets and boots the node from a thread of its own.
+    private volatile String bootId = "";
+    private volatile ChildProcess process;
+    /** Whether {@link #linkDown} is in effect. */
+    private boolean cut;
 
     /**
      * A node that is not there yet: see {@link #boot}. The control plane has to let {@code n1} to {@code n9} log in.
@@ -81,7 +86,10 @@ public final class RealNode implements AutoCloseable {
     /** Of the last boot; "" before the first. */
     public String bootId() { return bootId; }
 
-    public boolean running() { return process != null && process.alive(); }
+    public boolean running() {
+        var current = process;
+        return current != null && current.alive();
+    }
 
     public String address() { return network.address(number); }
 
@@ -156,11 +164,17 @@ public final class RealNode implements AutoCloseable {
 
     /** At once: the link is dead first, so nobody hears the end of it. Nothing of the node runs any more on return. */
     public synchronized void powerOff() {
+        reset();
+        cut = false;
+    }
+
+    /** Like {@link #powerOff}, but a link that was down stays down after the next boot. */
+    public synchronized void reset() {
         if (process == null) {
             return;
         }
         if (Files.exists(Path.of("/sys/class/net", network.link(number)))) {
-            linkDown();
+            NodeNetwork.ip("link", "set", network.link(number), "down");
         }
         powerOffActions.forEach(Runnable::run);
         process.kill();
@@ -193,9 +207,16 @@ public final class RealNode implements AutoCloseable {
 
     // The network.
 
-    public void linkDown() { NodeNetwork.ip("link", "set", network.link(number), "down"); }
+    public void linkDown() { setCut(true); }
 
-    public void linkUp() { NodeNetwork.ip("link", "set", network.link(number), "up"); }
+    public void linkUp() { setCut(false); }
+
+    private synchronized void setCut(boolean isCut) {
+        cut = isCut;
+        if (process != null) {
+            NodeNetwork.ip("link", "set", network.link(number), cut ? "down" : "up");
+        }
+    }
 
     /** Has it know another machine by name, up to its next boot. */
     public void knows(String name, String address) {
@@ -246,6 +267,11 @@ public final class RealNode implements AutoCloseable {
         startContainerd();
     }
 
+    /** @param starts false to make every new container fail, until the next boot or repair; running containers are not affected */
+    public void setStartsContainers(boolean starts) {
+        shell((starts ? "rm -f" : "touch") + " /run/no-new-containers");
+    }
+
     /** Sends a signal to whatever runs there with these words in its command. */
     public void signal(String signal, String words) {
         init.run(Command.onPath("pkill").orElseThrow().toString(), "-" + signal, "-f", words);
@@ -280,7 +306,12 @@ public final class RealNode implements AutoCloseable {
 
     /** Runs a short shell command on the node, and returns its output. */
     public String shell(String command) {
-        return init.run("/bin/sh", "-c", command);
+        return run("/bin/sh", "-c", command);
+    }
+
+    /** Runs a short program on the node, and returns its output. */
+    public String run(String... command) {
+        return init.run(command);
     }
 
     /** A process that no kubelet knows of. */
@@ -323,6 +354,13 @@ public final class RealNode implements AutoCloseable {
         }
     }
 
+    /** Returns whether a container of that name has logged the text after a time. */
+    public boolean hasSaidSince(String container, String text, Instant time) {
+        // The container runtime begins each line with its time.
+        return said(container).lines().filter(line -> line.contains(text))
+                .anyMatch(line -> OffsetDateTime.parse(line.substring(0, line.indexOf(' '))).toInstant().isAfter(time));
+    }
+
     /** Nodes that its agent has given its vote to last, for one group or another, as its disk says. */
     public Set<String> votes() {
         try (var files = Files.walk(dir.resolve("disk/var/lib/quorate/state"))) {
@@ -355,7 +393,13 @@ public final class RealNode implements AutoCloseable {
 
     /** Undoes whatever was done to it. */
     public void repair() {
+        undoFaults();
+        awaitReady();
+    }
+
+    private synchronized void undoFaults() {
         if (!running()) {
+            cut = false;
             boot();
         } else {
             thaw();
@@ -363,10 +407,10 @@ public final class RealNode implements AutoCloseable {
             unmute();
             undeafen();
             makeRoom();
+            setStartsContainers(true);
             startContainerd();
             startKubelet();
         }
-        awaitReady();
     }
 
     /** Waits until the node reports Ready under its boot id. */
@@ -408,7 +452,7 @@ public final class RealNode implements AutoCloseable {
         var link = network.link(number);
         NodeNetwork.ip("link", "add", link, "type", "veth", "peer", "name", "eth0", "address",
                 "02:51:52:54:00:0" + number, "netns", String.valueOf(inside));
-        NodeNetwork.ip("link", "set", link, "master", network.bridge(), "up");
+        NodeNetwork.ip("link", "set", link, "master", network.bridge(), cut ? "down" : "up");
         NodeNetwork.ip("route", "replace", network.pods(number), "via", network.address(number));
         init.run(ip(), "link", "set", "lo", "up");
         init.run(ip(), "addr", "add", network.address(number) + "/24", "dev", "eth0");

@@ -9,16 +9,15 @@ import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.RealCluster;
+import io.quorate.e2e.realnode.AgentProgram;
 import io.quorate.e2e.realnode.RealNode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -75,8 +74,8 @@ class AgentCostTest {
             // A round takes about 40 s. During the first rounds, the JIT compiler is still active.
             for (var round = 1; round <= Integer.getInteger("rounds", 2); round++) {
                 var syncsBefore = nodes.cluster.questions();
-                var agent = new ResourceUsage(nodes.cluster, "io.quorate.agent.Main");
-                var guard = new ResourceUsage(nodes.cluster, "io.quorate.agent.Guard");
+                var agent = new ResourceUsage(nodes.cluster, AgentProgram.AGENT);
+                var guard = new ResourceUsage(nodes.cluster, AgentProgram.GUARD);
                 Awaitility.await("each agent has synced with the operator again").atMost(Duration.ofMinutes(2))
                         .until(() -> nodes.cluster.questions() >= syncsBefore + 6);
                 System.out.printf("Round %d with %d groups. Agent: %s. Guard: %s.%n", round, GROUPS, agent, guard);
@@ -100,47 +99,20 @@ class AgentCostTest {
     /** The resource usage of one program since this object was created, as the maximum over the three nodes. */
     private static final class ResourceUsage {
 
-        private final String mainClass;
         private final long startNanos = System.nanoTime();
         private final Map<ProcessHandle, Duration> before;
 
-        private ResourceUsage(RealCluster cluster, String mainClass) {
-            this.mainClass = mainClass;
-            before = processes().filter(p -> runsIn(cluster, p))
+        private ResourceUsage(RealCluster cluster, AgentProgram program) {
+            before = cluster.nodes().stream().flatMap(node -> program.on(node).stream())
                     .collect(Collectors.toMap(p -> p, ResourceUsage::cpuTime));
-        }
-
-        /** Other tests run agents on clusters of their own at the same time. */
-        private static boolean runsIn(RealCluster cluster, ProcessHandle process) {
-            try {
-                var cgroups = Files.readString(Path.of("/proc", String.valueOf(process.pid()), "cgroup"));
-                return IntStream.rangeClosed(1, 3).anyMatch(i -> cgroups.contains("/" + cluster.node(i).link() + "/"));
-            } catch (IOException _) {
-                return false; // The process has exited.
-            }
         }
 
         private static Duration cpuTime(ProcessHandle process) {
             return process.info().totalCpuDuration().orElseThrow();
         }
 
-        private Stream<ProcessHandle> processes() {
-            return ProcessHandle.allProcesses().filter(p -> p.info().commandLine().filter(c -> c.contains(mainClass))
-                    .filter(c -> c.contains("/quorate/runtime")).isPresent());
-        }
-
-        private static long residentBytes(ProcessHandle process) {
-            try (var lines = Files.lines(Path.of("/proc", String.valueOf(process.pid()), "smaps_rollup"))) {
-                return lines.filter(l -> l.startsWith("Rss:")).map(l -> l.replaceAll("\\D", ""))
-                        .mapToLong(Long::parseLong)
-                        .sum() * 1024;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-
         long maxResidentBytes() {
-            return before.keySet().stream().mapToLong(ResourceUsage::residentBytes).max().orElseThrow();
+            return before.keySet().stream().mapToLong(AgentProgram::residentBytes).max().orElseThrow();
         }
 
         @Override

@@ -7,8 +7,10 @@ import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.Story;
 import io.quorate.e2e.storage.TestDisk;
+import io.quorate.e2e.storage.TestWatchdog;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -27,7 +29,7 @@ class AttachedVolumeTest {
 
     @BeforeAll
     static void buildPrograms() {
-        TestDisk.prepare();
+        TestDisk.prepare(TestDisk.Mode.SHARED);
     }
 
     @Test
@@ -46,7 +48,7 @@ class AttachedVolumeTest {
     @Test
     void freezing_alone_corrupts_a_disk_that_keeps_serving_the_old_node() {
         try (var nodes = new NodesWithAgents(dir, "shared");
-                var disk = disk(nodes, TestDisk.Mode.SHARED);
+                var disk = disk(nodes, TestDisk.Mode.WRONGLY_LISTED);
                 var story = nodes.next()) {
             failOverAndReconnect(story, disk);
 
@@ -54,6 +56,20 @@ class AttachedVolumeTest {
             assertThat(disk).satisfiesAnyOf(
                     d -> assertThat(d.corruption()).get().asString().contains("still has errors"),
                     d -> assertThat(d.files()).contains("lost+found").doesNotContainAnyElementsOf(NEW_FILES));
+        }
+    }
+
+    /** The same steps and the same storage as in the control. */
+    @Test
+    void flushing_protects_a_disk_that_keeps_serving_the_old_node() {
+        try (var nodes = new NodesWithAgents(dir, "flushed", Optional.of(TestWatchdog.DEVICE));
+                var disk = disk(nodes, TestDisk.Mode.SHARED);
+                var story = nodes.next()) {
+            failOverAndReconnect(story, disk);
+
+            assertThat(disk.corruption()).isEmpty();
+            assertThat(disk.files()).containsAll(NEW_FILES);
+            assertThat(nodes.cluster.watchdogs()).flatMap(TestWatchdog::resets).isEmpty();
         }
     }
 
@@ -65,14 +81,14 @@ class AttachedVolumeTest {
     private static void failOverAndReconnect(Story story, TestDisk disk) {
         var _ = story.beginsOnDisk(disk);
         story.awaitVotes();
-        assertThat(volumesInUseOnN1(story)).contains(TestDisk.DRIVER);
+        assertThat(volumesInUseOnN1(story)).contains("quorate.test^disk");
 
         story.node(1).linkDown();
 
         story.awaitActiveByVotes(2);
         assertThat(volumesInUseOnN1(story)).isEmpty();
         story.node(2).shell(
-                "cd " + TestDisk.mountPoint(story.writes().last().uid()) + " && touch " + String.join(" ", NEW_FILES));
+                "cd " + disk.mountPoint(story.writes().last().uid()) + " && touch " + String.join(" ", NEW_FILES));
         story.kubectl("scale", "statefulset", "db", "--replicas=0");
         disk.awaitMounts(1);
         story.node(1).linkUp();
