@@ -78,6 +78,12 @@ class DemoScriptTest {
             soak --json /missing/a.json | --json: "/missing/a.json" cannot be written: name a file in a writable directory
             soak --json --keep          | --json: "--keep" cannot be written: name a file in a writable directory
             scale --layout stacked      | --layout and --json belong to the benchmarks outage and soak
+            outage --storage nfs        | --storage: "nfs" is unknown: use attached or shared
+            loss --storage shared       | --storage belongs to the benchmarks outage and soak
+            soak --storage shared --layout stacked | --storage has an external control plane: omit --layout
+            outage --storage shared --keep         | outage --storage takes only --runs and --json
+            outage --storage shared --failure cut  | outage --storage takes only --runs and --json
+            soak --storage attached --runs 2       | --runs and --failure belong to the benchmark outage
             loss --runs 2               | --runs and --failure belong to the benchmark outage
             outage --peers --case flood | --case: "flood" is unknown: see e2e/bench --help
             loss --peers                | --peers belongs to the benchmark outage, without --failure
@@ -90,6 +96,22 @@ class DemoScriptTest {
         script = "e2e/bench";
 
         refused(run(arguments.isEmpty() ? new String[0] : arguments.split(" ")), why);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            outage --storage shared             | base=10,cut outage=shared,10
+            outage --storage attached --runs 2  | base=2,cut outage=attached,2 outage=attached-tuned,2
+            soak --storage shared               | soak=shared,60
+            soak --storage attached --minutes 5 | soak=attached,5
+            """)
+    void the_storage_selects_the_clusters_of_a_benchmark(String arguments, String clusters) throws Exception {
+        script = "e2e/bench";
+        program(path.resolve("mvn"), "echo Apache Maven 3.8.7");
+        program(jdk.resolve("bin/java"), "echo \"$@\"");
+        program(dir.resolve("e2e/target/classpath"), "");
+
+        assertThat(run(arguments.split(" ")).out()).endsWith("io.quorate.e2e.demo.Demo " + clusters + "\n");
     }
 
     @Test
