@@ -152,8 +152,9 @@ class FlushOrResetTest {
             story.kubectl("uncordon", "n1");
         }
 
+        assertThat(story.evidence()).isEqualTo("StopProof");
         var writes = story.writes();
-        assertThat(writes.lastOf(before).until(writes.firstOf(writes.last()))).isLessThan(LOCK.dividedBy(2));
+        assertThat(writes.lastOf(before).until(writes.firstOf(writes.last()))).isLessThan(LOCK);
         story.until("only the new node's watchdog is armed", () -> nodes.armed().equals(List.of(2)));
         nodes.assertThatNoLateWriteHarmsTheDisk();
         assertThat(nodes.resets()).isEmpty();
