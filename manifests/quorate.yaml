@@ -2094,7 +2094,7 @@ rules:
 
 ---
 # Source: quorate/templates/agent.yaml
-# Lets the operator authenticate the agents' tokens, annotate the CSIDriver, and detach the volumes of a self-fenced pod.
+# Lets the operator authenticate the agents' tokens, annotate the CSIDriver, and detach the volumes of a pod on a lost node.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -2799,6 +2799,7 @@ spec:
         - -Xms1m
         - -Xmn512k
         - -Xmx4m
+        - --enable-native-access=ALL-UNNAMED
         - -cp
         - /quorate/quorate-guard.jar
         - io.quorate.agent.Guard
@@ -2806,6 +2807,8 @@ spec:
         env:
         - name: QUORATE_LOG_LEVEL
           value: info
+        - name: MALLOC_ARENA_MAX
+          value: "1"
         startupProbe:
           exec: {command: [/quorate/runtime/bin/java, -Xint, -XX:+UseSerialGC, -Xmx4m, --version]}
           initialDelaySeconds: 10
@@ -3502,7 +3505,7 @@ spec:
 
 ---
 # Source: quorate/templates/admission-nodes.yaml
-# The operator may patch the status of Nodes, to release the volumes of a self-fenced pod. RBAC cannot limit that to one field.
+# The operator may patch the status of Nodes, to release the volumes of a pod on a lost node. RBAC cannot limit that to one field.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

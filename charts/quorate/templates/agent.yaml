@@ -122,6 +122,8 @@ spec:
         env:
         - name: QUORATE_LOG_LEVEL
           value: {{ $agent.logLevel | default "info" }}
+        - name: MALLOC_ARENA_MAX
+          value: "1"
         {{- include "quorate.lasts" . | nindent 8 }}
         resources: {{- toYaml $agent.guardResources | nindent 10 }}
         volumeMounts:
