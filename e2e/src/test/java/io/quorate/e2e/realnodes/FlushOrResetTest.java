@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Fails a group over whose disk keeps serving the old node, with {@code agent.watchdog} and without a fencing method. The control in
@@ -175,6 +177,19 @@ class FlushOrResetTest {
         story.goesOn();
         assertThat(story.writes().last().uid()).isEqualTo(before.uid());
         assertThat(nodes.resets()).isEmpty();
+    }
+
+    /** The node's watchdog is a FUSE mount in {@code /run}, and stands for a network file system here. */
+    @ParameterizedTest
+    @CsvSource({"/run, host path /run reaches the fuse", "/var/lib/link, mount /disk/watchdog is a host path on fuse"})
+    @Sharded
+    void a_host_path_on_a_network_file_system_needs_a_fence(String path, String cause) {
+        var _ = story.node(1).shell("ln -sfn /run /var/lib/link");
+
+        var _ = story.beginsOnVolume("hostPath: {path: " + path + "}");
+
+        assertThat(story.awaitReason("ReadyToFailOver", "NoFencing")).contains(cause);
+        assertThat(nodes.armed()).isEmpty();
     }
 
     @Test
