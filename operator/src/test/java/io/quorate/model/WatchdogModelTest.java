@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WatchdogModelTest {
 
     private static final int HOLD = 1;
-    private static final int TIMEOUT = 2;
+    private static final int TIMEOUT = 1;
     private static final Map<String, Model> SAFE = new TreeMap<>(
             Map.of("a lock of two timeouts", withMargin(2 * TIMEOUT),
                     "a lock of three timeouts, and a guard that stalls", withMargin(3 * TIMEOUT)
@@ -40,7 +40,8 @@ class WatchdogModelTest {
     private static Map<String, Model> violated() {
         var safe = withMargin(2 * TIMEOUT);
         var models = new TreeMap<>(Map.of("a shorter lock", withMargin(2 * TIMEOUT - 1), "a flushed node is left",
-                safe.checking("NeverLeftAfterFlush")));
+                safe.checking("NeverLeftAfterFlush"), "a node is watched again after a reboot",
+                safe.checking("NeverLeftAfterSecondFlush")));
         Pattern.compile("On\\(\"(.*?)\"\\)").matcher(Spec.read(Path.of("src/test/tla/Watchdog.tla")).text()).results()
                 .map(match -> match.group(1)).forEach(rule -> models.put(rule, safe.without(List.of(rule))));
         return models;
