@@ -18,6 +18,8 @@ final class AgentNetwork {
 
     private record DelayedPacket(long at, Machine from, InetSocketAddress to, Packet packet) {}
 
+    /** Whether every packet arrives at once, unless there is a partition. */
+    boolean reliable;
     private final World world;
     private final Random random;
     private final List<DelayedPacket> inFlight = new ArrayList<>();
@@ -36,7 +38,7 @@ final class AgentNetwork {
     long nextRequestId() { return ++lastRequestId; }
 
     void send(Machine from, InetSocketAddress to, Packet packet) {
-        var roll = from.address.equals(to) ? 0 : random.nextInt(100);
+        var roll = reliable || from.address.equals(to) ? 0 : random.nextInt(100);
         if (roll < 90) {
             arrive(from, to, packet);
         }

@@ -29,6 +29,8 @@ final class Controllers {
     private static final Volume AGENT = new VolumeBuilder().withName("quorate-votes").withNewCsi()
             .withDriver("quorate.io")
             .endCsi().build();
+    private static final Volume SHARED = new VolumeBuilder().withName("data").withNewNfs("/data", false, "storage")
+            .build();
 
     /** What a workload's pods are like. */
     record Template(String group, String resource, String cpu) {
@@ -49,6 +51,8 @@ final class Controllers {
     private final ApiServer server;
     /** By name of the StatefulSet or ReplicaSet. */
     final Map<String, Template> templates = new HashMap<>();
+    /** Whether all pods have a volume that several nodes can write at once. */
+    boolean sharedVolumes;
     private int made;
 
     Controllers(ApiServer server) {
@@ -104,7 +108,8 @@ final class Controllers {
                 .withVolumeMounts(server.waiting
                         ? List.of(new VolumeMountBuilder().withName(AGENT.getName()).build())
                         : List.of())
-                .endContainer().withVolumes(server.waiting ? List.of(AGENT) : List.of()).endSpec()
+                .endContainer().withVolumes(server.waiting ? List.of(AGENT) : List.of())
+                .addAllToVolumes(sharedVolumes ? List.of(SHARED) : List.of()).endSpec()
                 .withNewStatus().withPhase("Pending").endStatus().build();
     }
 

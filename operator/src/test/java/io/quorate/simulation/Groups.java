@@ -10,6 +10,7 @@ import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupSpec;
 import io.quorate.api.v1alpha1.ResourceSpec;
 import io.quorate.api.v1alpha1.RunPolicy;
+import io.quorate.fixture.Manifests;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,11 @@ final class Groups {
     Groups(World world) {
         this.world = world;
         server = world.server;
+    }
+
+    /** @param fields in YAML's flow style, without the outer braces */
+    static ResourceGroupSpec spec(String fields) {
+        return Manifests.read("spec: {" + fields + "}", ResourceGroup.class).getSpec();
     }
 
     /** A group, and for each of its resources a StatefulSet or a Deployment. */

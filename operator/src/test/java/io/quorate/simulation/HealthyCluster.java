@@ -1,7 +1,5 @@
 package io.quorate.simulation;
 
-import io.quorate.api.v1alpha1.ResourceGroup;
-import io.quorate.fixture.Manifests;
 import io.quorate.port.ApiException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +19,7 @@ final class HealthyCluster {
     final List<String> reads = new ArrayList<>();
     /** The operator's write requests, in order. */
     final List<String> writes = new ArrayList<>();
-    final SimulatedOperator operator;
+    SimulatedOperator operator;
 
     /** Selects the requests that fail: reads by the name of their method, writes by their object. */
     Predicate<String> failing = _ -> false;
@@ -44,9 +42,15 @@ final class HealthyCluster {
         });
         IntStream.rangeClosed(1, 3).forEach(i -> world.buy("n" + i));
         world.power.install();
+        startOperator();
+        advance(20);
+    }
+
+    /** Starts an operator with the current settings, in place of any earlier one. */
+    void startOperator() {
         operator = new SimulatedOperator("one", world, new OperatorClock(() -> world.millis, 0, 1),
                 new RequestRecorder());
-        advance(20);
+        world.server.groups.keySet().forEach(operator.queue::add);
     }
 
     /** Lets every request succeed at once, and records it. */
@@ -81,7 +85,7 @@ final class HealthyCluster {
      * @param spec the fields of the spec in YAML's flow style, without the outer braces
      */
     void start(String group, String spec, int cpus) {
-        world.groups.declare(group, Manifests.read("spec: {" + spec + "}", ResourceGroup.class).getSpec(), true,
+        world.groups.declare(group, Groups.spec(spec), true,
                 Integer.toString(cpus));
         advance(30);
     }
@@ -90,10 +94,15 @@ final class HealthyCluster {
     void advance(int seconds) {
         for (var left = seconds; left > 0; left -= TICK_SECONDS) {
             world.pass(TICK_SECONDS, List.of(operator), true);
-            // Bounded, because a fence whose reconciliation fails is queued again at once.
-            for (var passes = 20; passes > 0 && reconcileQueued(); passes--) {
-                operator.informers.deliver(true);
-            }
+            reconcile();
+        }
+    }
+
+    /** Lets the operator reconcile until its work queue is empty, while no time passes. */
+    void reconcile() {
+        // Bounded, because a fence whose reconciliation fails is queued again at once.
+        for (var passes = 20; passes > 0 && reconcileQueued(); passes--) {
+            operator.informers.deliver(true);
         }
     }
 

@@ -69,6 +69,7 @@ final class Judge {
         world.machines.keySet().stream().filter(n -> !world.ready(n)).forEach(n -> notReadyAt.put(n, world.millis));
         world.selfFencing.update();
         world.pools.observe();
+        world.lateWrites.check();
         world.server.groups.forEach(this::observeFirstOwners);
         var one = new HashMap<String, Machine.Container>();
         var where = new HashMap<String, String>();
@@ -213,6 +214,7 @@ final class Judge {
         next.instances().stream().filter(Instance::settled).forEach(i -> {
             if (stopped.add(i.podUid())) {
                 world.selfFencing.onStopped(group, i);
+                world.lateWrites.onStopped(before == null ? GroupRecord.EMPTY : before, i);
             }
             hold(world.falseFences.excuse(i) || !world.running(group).contains(i.podUid()),
                     () -> "1 (at most one): " + i.podUid()

@@ -31,19 +31,22 @@ final class Kubelet {
 
     private final ApiServer server;
     private final Random random;
+    private final Controllers controllers;
     private final Consumer<Fault> occurred;
     /** By node, the true time of the last renewal of its Lease. */
     final Map<String, Long> heard = new HashMap<>();
 
-    Kubelet(ApiServer server, Random random, Consumer<Fault> occurred) {
+    Kubelet(ApiServer server, Random random, Controllers controllers, Consumer<Fault> occurred) {
         this.server = server;
         this.random = random;
+        this.controllers = controllers;
         this.occurred = occurred;
     }
 
     /** One pass; {@code prompt} where nothing delays it. */
     void pass(Machine machine, long millis, boolean prompt) {
         if (machine.works()) {
+            syncVolumes(machine, prompt);
             start(machine, prompt);
         }
         if (!machine.talks()) {
@@ -53,8 +56,8 @@ final class Kubelet {
         if (machine.renewedBoot != machine.boot) {
             renew(machine, millis);
         }
-        // Pods are synchronized independently of the boot being told.
-        if (prompt || !registered(machine) || random.nextInt(10) < 7) {
+        // Pods are synchronized independently of the boot being told, except that Watchdog.tla assumes that no shared volume is mounted before.
+        if (prompt || !registered(machine) || controllers.sharedVolumes || random.nextInt(10) < 7) {
             tell(machine, millis);
         }
         if (prompt || random.nextInt(10) < 6) {
@@ -111,6 +114,23 @@ final class Kubelet {
                 .withMachineID("id-" + machine.systemUuid).endNodeInfo().endStatus().build();
     }
 
+    /** It mounts a volume without waiting for the agent, and unmounts it only after it has reported the pod's end. */
+    private void syncVolumes(Machine machine, boolean prompt) {
+        if (!controllers.sharedVolumes || !machine.volumes.reachesStorage) {
+            return;
+        }
+        for (var container : machine.awaited.values()) {
+            if (!machine.volumes.isMounted(container.uid) && (prompt || random.nextInt(3) == 0)) {
+                machine.volumes.mount(container);
+            }
+        }
+        for (var mount : machine.volumes.all()) {
+            if (!machine.has(mount.user().uid) && random.nextInt(mount.user().slow ? 12 : 3) == 0) {
+                machine.volumes.unmount(mount.user().uid);
+            }
+        }
+    }
+
     private void start(Machine machine, boolean prompt) {
         for (var container : List.copyOf(machine.awaited.values())) {
             if ((prompt || random.nextInt(container.slow ? 30 : 3) == 0) && mayStart(machine, container)) {
@@ -126,7 +146,10 @@ final class Kubelet {
         }
     }
 
-    private static boolean mayStart(Machine machine, Machine.Container container) {
+    private boolean mayStart(Machine machine, Machine.Container container) {
+        if (controllers.sharedVolumes && !machine.volumes.isMounted(container.uid)) {
+            return false;
+        }
         if (container.waits) {
             container.permit = machine.hasAgent() ? machine.agent.startPermit(container.uid).orElse(null) : null;
         }
@@ -185,7 +208,7 @@ final class Kubelet {
             server.store(Shapes.byKubelet(pod, "Failed",
                     last == null || last == Container.WAITING ? Container.WAITING : Container.TERMINATED, false,
                     server.now()));
-        } else if (Shapes.deleted(pod)) {
+        } else if (Shapes.deleted(pod) && !machine.volumes.isMounted(pod.getMetadata().getUid())) {
             server.delete(pod, OptionalLong.of(0));
         }
     }

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -61,6 +62,13 @@ final class Machine {
     /** When it will be there again. */
     long agentFrom;
     AgentDisk disk;
+    /** Whether its agent is of 0.2.0, which drops the key {@code watchdog} of a voting config. */
+    boolean dropsWatchdogKey;
+    /** Empty without a watchdog. The guard then only freezes, and never fails. */
+    Optional<SimulatedGuard> guard = Optional.empty();
+    final NodeVolumes volumes = new NodeVolumes();
+    /** When a reboot that is under way ends. */
+    long bootsAt = Long.MAX_VALUE;
     /** Where its agent listens. */
     final InetSocketAddress address;
     /** A fence of this boot has succeeded, and it runs on. */
@@ -71,7 +79,7 @@ final class Machine {
     /** Its wall clock is that much off, and goes wrong; nobody may compare it with another. */
     long clockOffset;
     private final int drift;
-    private final Pace pace;
+    Pace pace;
     long renewedAt = -3_600_000;
     /** When its Node object first spoke of it. */
     long registeredAt = Long.MAX_VALUE;
@@ -117,7 +125,9 @@ final class Machine {
 
     /** Whether a container stands still, as its group may not run here. */
     boolean halts(Container container, long millis) {
-        return container.permit != null && !container.permit.isValid(bootId(), uptime(millis).minus(pace.late()));
+        var canFreeze = agent != null || guard.map(SimulatedGuard::isRunning).orElse(true);
+        return container.permit != null && (canFreeze || container.permit.revoked())
+                && !container.permit.isValid(bootId(), uptime(millis).minus(pace.late()));
     }
 
     /** What really runs. */
@@ -150,8 +160,16 @@ final class Machine {
             containers.clear();
             awaited.clear();
             told.clear();
+            volumes.losePower();
+            guard.ifPresent(SimulatedGuard::losePower);
+            bootsAt = Long.MAX_VALUE;
             boot += on ? 1 : 0;
         }
+    }
+
+    void reboot(long backAt) {
+        power(false);
+        bootsAt = backAt;
     }
 
     String words() {

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 final class NodeAgents {
 
     private static final int TICK_MILLIS = 1000;
+    private static final Duration WATCHDOG_TIMEOUT = Duration.ofSeconds(5);
     private static final int LEADER_LEASE_MILLIS = 15_000;
 
     private final World world;
@@ -57,6 +58,21 @@ final class NodeAgents {
         install();
         world.server.waiting = true;
     }
+
+    /** Sets or unsets the chart value {@code agent.watchdog.device} for the operators that start from now on. */
+    void setWatchdog(boolean on) {
+        timing = timing.map(t -> on ? t.withWatchdog(WATCHDOG_TIMEOUT) : t.withoutWatchdog());
+    }
+
+    /** Replaces the machine's agent and guard by ones with a watchdog. */
+    SimulatedGuard addWatchdog(Machine machine) {
+        var guard = new SimulatedGuard(world, machine);
+        machine.guard = Optional.of(guard);
+        machine.agent = null;
+        return guard;
+    }
+
+    void endPacketLoss() { network.reliable = true; }
 
     String leader() { return leader; }
 
@@ -130,6 +146,7 @@ final class NodeAgents {
             var currentLeader = electLeader(operators);
             currentLeader.ifPresent(o -> ledAt.put(o.name, world.millis));
             world.everywhere().filter(m -> m.powered && !m.frozen).forEach(m -> tick(m, currentLeader, prompt));
+            world.everywhere().forEach(m -> m.guard.ifPresent(SimulatedGuard::tick));
             world.judge.check();
         }
     }

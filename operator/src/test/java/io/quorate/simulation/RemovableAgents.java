@@ -27,6 +27,9 @@ record RemovableAgents(NodeAgents agents, AgentRegistry registry) implements Age
     public Duration now() { return registry.now(); }
 
     @Override
+    public boolean offersWatchdog() { return source().offersWatchdog(); }
+
+    @Override
     public Presence presence(String node) { return source().presence(node); }
 
     @Override

@@ -1,15 +1,14 @@
 package io.quorate.simulation;
 
-import io.quorate.core.voting.VotingConfig;
 import io.quorate.port.ApiException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,59 +21,31 @@ final class Schedule {
 
     final World world;
     private final Random random;
-    private final People people;
-    private final SimulatedOperator[] operators = new SimulatedOperator[2];
+    private final Plot plot;
+    private final SimulatedOperator[] operators;
     private final Set<String> cutOff = new HashSet<>();
     private final Set<String> stalled = new HashSet<>();
     private final Map<String, Integer> errorsLeft = new HashMap<>();
     private final List<Late> inFlight = new ArrayList<>();
-    /** Negative seeds have groups with {@code spec.owners}, in a pool that changes. */
-    private final boolean pooled;
     private boolean over;
     private int depth;
 
     /** A write on its way, or one that arrives a second time. */
     private record Late(Look look, String what, Runnable write, int losses) {}
 
+    /** Negative seeds have node pools. */
     Schedule(long seed, boolean telling) {
+        this(seed, telling, world -> new MixedPlot(world, seed < 0));
+    }
+
+    Schedule(long seed, boolean telling, Function<World, Plot> plots) {
         random = new Random(seed * 7919L + 17);
-        pooled = seed < 0;
         world = new World(random, telling);
-        people = new People(world);
-        if (random.nextBoolean()) {
-            world.agents.enable();
-        }
-        var size = random.nextInt(20);
-        var nodes = size == 0 ? 9 : size < 10 ? 5 : fewest() + random.nextInt(3);
-        var groups = size == 0 ? 12 : size < 10 ? 4 : 1 + random.nextInt(2);
-        IntStream.rangeClosed(1, pooled ? Math.max(4, nodes) : nodes).forEach(i -> world.buy("n" + i));
-        if (random.nextBoolean()) {
-            world.power.install();
-        }
-        var wishes = new Wishes(random, !world.server.methods.isEmpty(), world.agents.enabled());
-        IntStream.rangeClosed(1, groups).forEach(i -> declare("g" + i, wishes));
-        operators[0] = started("one");
-        operators[1] = started("two");
+        plot = plots.apply(world);
+        plot.populate();
+        operators = Stream.of("one", "two").limit(plot.operators()).map(this::started)
+                .toArray(SimulatedOperator[]::new);
         world.pass(14, watching(), false);
-    }
-
-    /** Two nodes have no votes. */
-    private int fewest() {
-        return world.agents.enabled() && random.nextInt(5) > 0 ? VotingConfig.MIN_VOTERS : 2;
-    }
-
-    private void declare(String name, Wishes wishes) {
-        var owners = new ArrayList<>(world.machines.keySet());
-        Collections.shuffle(owners, random);
-        var some = owners.subList(0, Math.min(owners.size(), fewest() + random.nextInt(4)));
-        var listed = wishes.spec(List.copyOf(some), List.copyOf(world.server.groups.keySet()));
-        var spec = pooled && random.nextInt(4) > 0 ? Pools.selecting(listed, random.nextInt(4) == 0 ? 4 : 3) : listed;
-        var cpu = wishes.cpu();
-        var stateful = random.nextBoolean();
-        world.groups.declare(name, spec, stateful, cpu);
-        world.tell(() -> name + ", " + (stateful ? "a StatefulSet" : "a Deployment")
-                + (cpu.isEmpty() ? "" : " that asks for " + cpu + " of each node's " + Kubelet.CPUS) + ", is declared: "
-                + spec);
     }
 
     private SimulatedOperator started(String name) {
@@ -178,44 +149,42 @@ final class Schedule {
     }
 
     /** Faults, then none; the story ends when all is as it should be, or with what is broken. */
-    void run() {
+    void run() { run(1); }
+
+    void run(int fewestEvents) {
         // Most stories are short: other beginnings show more than longer middles.
-        for (var left = 1 + (int) (MOST_EVENTS * random.nextDouble() * random.nextDouble()); left > 0; left--) {
+        for (var left = fewestEvents
+                + (int) (MOST_EVENTS * random.nextDouble() * random.nextDouble()); left > 0; left--) {
             event();
         }
         over = true;
         cutOff.clear();
         inFlight.forEach(this::deliver);
-        operators[1].killed = true;
-        new Recovery(world, people, operators[0]).run();
+        Stream.of(operators).skip(1).forEach(operator -> operator.killed = true);
+        plot.recover(operators[0]);
     }
 
     private void event() {
         var dice = random.nextInt(100);
-        if (pooled && dice < 6) {
-            world.pools.change(target(), people);
-        } else if (dice < 48) {
+        if (!plot.play(dice, this::target)) {
+            proceed(dice);
+        }
+        world.judge.check();
+        world.tell(world::words);
+    }
+
+    private void proceed(int dice) {
+        if (dice < 48) {
             work();
         } else if (dice < 68) {
             time(random.nextInt(4) == 0 ? 25 : 1 + random.nextInt(8));
         } else if (dice < 71) {
             operator();
-        } else if (dice < 85) {
-            if (world.agents.enabled() && random.nextInt(3) == 0) {
-                var machine = target();
-                world.agents.injectFault(machine, !people.declaredOffInVain(machine));
-            } else {
-                people.machine(target());
-            }
-        } else if (dice < 92) {
-            people.workload(random.nextInt(18));
         } else if (dice < 95 && !inFlight.isEmpty()) {
             deliver(inFlight.remove(random.nextInt(inFlight.size())));
         } else {
             world.others(false);
         }
-        world.judge.check();
-        world.tell(world::words);
     }
 
     private Machine target() {
@@ -225,7 +194,7 @@ final class Schedule {
     }
 
     private void work() {
-        var operator = operators[random.nextInt(4) == 0 ? 1 : 0];
+        var operator = operators[random.nextInt(4) == 0 ? operators.length - 1 : 0];
         if (stalled.contains(operator.name)) {
             return;
         }
@@ -272,7 +241,7 @@ final class Schedule {
             var seconds = world.agents.installed() ? 1 + random.nextInt(6) : 6;
             left -= seconds;
             if (world.agents.installed() && random.nextInt(5) == 0) {
-                world.agents.partitionBriefly(target());
+                plot.disturbVotes(target());
             }
             world.pass(seconds, watching(), false);
             for (var operator : watching()) {
@@ -299,10 +268,10 @@ final class Schedule {
     private void operator() {
         if (world.agents.installed() && random.nextInt(12) == 0) {
             world.agents.beginRemoval();
-            List.of(0, 1).forEach(this::startAnew);
+            IntStream.range(0, operators.length).forEach(this::startAnew);
             return;
         }
-        var i = random.nextInt(2);
+        var i = random.nextInt(operators.length);
         var name = operators[i].name;
         switch (random.nextInt(5)) {
             case 0 -> {

@@ -2,6 +2,7 @@ package io.quorate.simulation;
 
 import io.quorate.agents.AgentSyncHandler;
 import io.quorate.core.agents.VoteHealth;
+import io.quorate.core.state.NodeStorage;
 import io.quorate.core.voting.Member;
 import io.quorate.core.voting.VoteRequest;
 import io.quorate.core.voting.VoterState;
@@ -11,6 +12,8 @@ import io.quorate.wire.Assignment;
 import io.quorate.wire.Permit;
 import io.quorate.wire.SyncRequest;
 import io.quorate.wire.VotingConfigJson;
+import io.quorate.wire.Watch;
+import io.quorate.wire.WatchRenewal;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Comparator;
@@ -47,6 +50,8 @@ final class SimulatedAgent {
     private final Map<String, Duration> releasingUntil = new HashMap<>();
     private String knownVersion = "";
     private SimulatedOperator operator;
+    /** The true time since which that operator has had a recent report. */
+    private long connectedSince;
     private SyncRequest lastRequest;
     private Duration lastSyncAt = Duration.ZERO;
     /** Until when the agent waits for permanent votes before it exits; empty unless it is shutting down. */
@@ -56,14 +61,26 @@ final class SimulatedAgent {
         this.machine = machine;
         this.network = network;
         disk = machine.disk;
-        disk.voterStates.forEach((g, state) -> participants.put(g, VotingParticipant.restore(state, now())));
+        disk.voterStates.forEach((g, state) -> participants.put(g, VotingParticipant.restore(
+                new VoterState(state.vote(), state.config().map(this::asRead), state.released()), now())));
         disk.assignments.values().forEach(this::applyAssignment);
     }
 
     /** Some agents are of 0.1.0, and never stop renewing a vote. */
     private boolean isOldVersion() {
-        return disk.member.number() % 8 == 0;
+        return disk.member.number() % 8 == 0 && machine.guard.isEmpty() && !machine.dropsWatchdogKey;
     }
+
+    private VotingConfig asRead(VotingConfig config) {
+        var json = VotingConfigJson.of(config);
+        return machine.dropsWatchdogKey
+                ? new VotingConfigJson(json.epoch(), json.voters(), json.hold(), json.lock(), null).toConfig()
+                : config;
+    }
+
+    private Optional<NodeWatches> watches() { return machine.guard.map(guard -> guard.files); }
+
+    private Set<String> watchedGroups() { return watches().map(NodeWatches::groups).orElse(Set.of()); }
 
     private Duration now() { return machine.uptime(network.millis()); }
 
@@ -97,11 +114,19 @@ final class SimulatedAgent {
         }
     }
 
+    boolean isShuttingDown() { return shutdownDeadline.isPresent(); }
+
+    /** Requests permanent votes for the watched groups, as before a successor without the watchdog takes over. */
+    void endWatches() {
+        watchedGroups().forEach(group -> update(group, s -> s.requestPermanentVotes(network.nextRequestId())));
+    }
+
     /** Returns whether the agent exits now. Permits that would need renewal then expire. */
     boolean finishShutdown() {
         var expiring = machine.permitted().filter(c -> c.permit.hasExpiry()).toList();
         if (shutdownDeadline.isEmpty() || now().compareTo(shutdownDeadline.get()) < 0
-                && (!expiring.isEmpty() || participants.values().stream().anyMatch(s -> s.hasExpiringGrant(now())))) {
+                && (!expiring.isEmpty() || !watchedGroups().isEmpty()
+                        || participants.values().stream().anyMatch(s -> s.hasExpiringGrant(now())))) {
             return false;
         }
         expiring.forEach(c -> c.permit = c.permit.asExpired());
@@ -158,6 +183,12 @@ final class SimulatedAgent {
         return leader == operator && now().minus(lastSyncAt).compareTo(LONG_POLL_TIMEOUT) < 0;
     }
 
+    /** Whether the operator has had a recent report during the whole look. */
+    boolean wasConnectedDuring(Look look) {
+        return operator != null && !operator.killed && operator.name.equals(look.operator()) && isConnectedTo(operator)
+                && connectedSince <= look.startedAt();
+    }
+
     /** Syncs as after the timeout of the long poll, even if there is nothing new to report. */
     void syncNow(SimulatedOperator leader) {
         lastSyncAt = now().minus(LONG_POLL_TIMEOUT);
@@ -169,6 +200,10 @@ final class SimulatedAgent {
         var report = report();
         if (next != operator || !report.equals(lastRequest)
                 || now().minus(lastSyncAt).compareTo(LONG_POLL_TIMEOUT) >= 0) {
+            // The poll ends on a tick, so a regular sync comes a little after its timeout.
+            if (next != operator || now().minus(lastSyncAt).compareTo(LONG_POLL_TIMEOUT.plusSeconds(3)) > 0) {
+                connectedSince = network.millis();
+            }
             operator = next;
             lastRequest = report;
             lastSyncAt = now();
@@ -204,13 +239,14 @@ final class SimulatedAgent {
             update(group, s -> s.join(assignment.epoch(), now()));
         }
         assignment.config().ifPresent(l -> {
-            update(group, s -> s.withConfig(l));
+            update(group, s -> s.withConfig(asRead(l)));
             releasingUntil.remove(group);
         });
         assignments.merge(group, assignment.retainingConfig(participant(group).holder()), Assignment::updatedBy);
     }
 
     private void forget(String group, boolean deleted) {
+        watches().ifPresent(files -> files.removeGroup(group, watch -> deleted && isValid(watch)));
         machine.permitted().filter(c -> c.permit.groupUid().equals(group) && !c.permit.revoked())
                 .forEach(c -> c.permit = deleted && c.permit.isValid(machine.bootId(), now())
                         ? c.permit.asReleased()
@@ -236,8 +272,10 @@ final class SimulatedAgent {
     /** Renews the permits of running pods, and releases the votes of groups that have left this node. */
     private void renewPermits() {
         machine.permitted().forEach(c -> next(c.uid, c.permit).ifPresent(p -> c.permit = p));
+        watches().ifPresent(files -> files.renew(assignments, this::watchRenewal));
         for (var assignment : assignments.values()) {
             var movedAway = assignment.config().isEmpty() && assignment.pods().isEmpty()
+                    && !watchedGroups().contains(assignment.groupUid())
                     && machine.permitted().noneMatch(c -> c.permit.groupUid().equals(assignment.groupUid()));
             participant(assignment.groupUid()).holder()
                     .filter(h -> movedAway && !h.released() && h.config().epoch() <= assignment.epoch())
@@ -246,6 +284,13 @@ final class SimulatedAgent {
                         releasingUntil.put(assignment.groupUid(), now().plus(h.config().timing().lock()));
                     });
         }
+    }
+
+    private boolean isValid(Watch watch) { return watch.permit().isValid(machine.bootId(), now()); }
+
+    private WatchRenewal watchRenewal(Assignment assignment) {
+        var own = participant(assignment.groupUid());
+        return new WatchRenewal(assignment, own.holder(), own.hasPermanentLease(), machine.bootId(), now());
     }
 
     private Optional<Permit> next(String pod, Permit permit) {
@@ -263,7 +308,8 @@ final class SimulatedAgent {
                         ? null
                         : new VoteHealth(assignments.keySet().stream()
                                 .filter(group -> participant(group).hasPermanentGrant(now()))
-                                .collect(Collectors.toSet()), Set.of(), Map.of(), false));
+                                .collect(Collectors.toSet()), Set.of(), Map.of(), false))
+                .withStorage(watches().map(NodeWatches::report).orElse(NodeStorage.NONE));
     }
 
     private SyncRequest.GroupState report(Assignment assignment) {

@@ -43,6 +43,7 @@ final class World {
     final PowerSwitch power;
     final NodeAgents agents;
     final SelfFencingTracker selfFencing = new SelfFencingTracker(this);
+    final LateWriteJudge lateWrites = new LateWriteJudge(this);
     final Map<String, Machine> machines = new TreeMap<>();
     /** Machines whose node has another machine by now. */
     final List<Machine> former = new ArrayList<>();
@@ -64,7 +65,7 @@ final class World {
         server = new ApiServer(() -> START.plusMillis(millis + apiOffset));
         controllers = new Controllers(server);
         groups = new Groups(this);
-        kubelet = new Kubelet(server, random, occurred::add);
+        kubelet = new Kubelet(server, random, controllers, occurred::add);
         judge = new Judge(this);
         power = new PowerSwitch(this);
         agents = new NodeAgents(this);
@@ -157,6 +158,7 @@ final class World {
     void pass(int seconds, List<SimulatedOperator> watching, boolean prompt) {
         for (var left = seconds * 1000; left > 0; left -= TICK) {
             agents.advance(Math.min(left, TICK), watching, prompt);
+            everywhere().filter(m -> m.bootsAt <= millis).forEach(m -> m.power(true));
             everywhere().forEach(m -> kubelet.pass(m, millis, prompt));
             judge.check();
             for (var operator : watching) {
