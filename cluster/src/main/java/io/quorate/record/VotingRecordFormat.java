@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * Encodes a {@link VotingRecord} as an annotation of the group record. It is an annotation so that operator versions without
@@ -80,36 +81,35 @@ public final class VotingRecordFormat {
     /** @throws UnreadableRecord with a message that names the annotation and the error */
     static Optional<VotingRecord> read(Map<String, String> annotations) {
         return Optional.ofNullable(annotations.get(ANNOTATION)).map(VotingRecordFormat::read)
-                .map(voting -> annotations.containsKey(HANDOVER_ANNOTATION)
-                        ? withHandover(voting, annotations.get(HANDOVER_ANNOTATION))
-                        : voting)
-                .map(voting -> annotations.containsKey(VOLUMES_ANNOTATION)
-                        ? withVolumes(voting, annotations.get(VOLUMES_ANNOTATION))
-                        : voting);
+                .map(voting -> readOptional(annotations, HANDOVER_ANNOTATION, HandoverJson.class,
+                        json -> withHandover(voting, json)).orElse(voting))
+                .map(voting -> readOptional(annotations, VOLUMES_ANNOTATION, VolumesJson.class,
+                        json -> withVolumes(voting, json)).orElse(voting));
     }
 
-    private static VotingRecord withVolumes(VotingRecord voting, String text) {
-        try {
-            var json = Json.readObject(text, VolumesJson.class);
-            return json.epoch() != voting.epoch()
-                    ? voting
-                    : voting.with(new VolumeRecord(Field.present("watched", json.watched()),
-                            Field.present("networkPaths", json.networkPaths())));
-        } catch (IllegalArgumentException e) {
-            throw UnreadableRecord.annotation(VOLUMES_ANNOTATION, text, e.getMessage());
-        }
+    private static <T> Optional<VotingRecord> readOptional(Map<String, String> annotations, String key, Class<T> type,
+            Function<T, VotingRecord> convert) {
+        return Optional.ofNullable(annotations.get(key)).map(text -> {
+            try {
+                return convert.apply(Json.readObject(text, type));
+            } catch (IllegalArgumentException e) {
+                throw UnreadableRecord.annotation(key, text, e.getMessage());
+            }
+        });
     }
 
-    private static VotingRecord withHandover(VotingRecord voting, String text) {
-        try {
-            var json = Json.readObject(text, HandoverJson.class);
-            return json.epoch() != voting.epoch() || voting.isWithdrawn()
-                    ? voting
-                    : new VotingRecord(voting.epoch(), voting.config(), Field.present("pods", json.pods()),
-                            Field.present("configs", json.configs()).stream().map(VotingConfigJson::toConfig).toList());
-        } catch (IllegalArgumentException e) {
-            throw UnreadableRecord.annotation(HANDOVER_ANNOTATION, text, e.getMessage());
-        }
+    private static VotingRecord withVolumes(VotingRecord voting, VolumesJson json) {
+        return json.epoch() != voting.epoch()
+                ? voting
+                : voting.with(new VolumeRecord(Field.present("watched", json.watched()),
+                        Field.present("networkPaths", json.networkPaths())));
+    }
+
+    private static VotingRecord withHandover(VotingRecord voting, HandoverJson json) {
+        return json.epoch() != voting.epoch() || voting.isWithdrawn()
+                ? voting
+                : new VotingRecord(voting.epoch(), voting.config(), Field.present("pods", json.pods()),
+                        Field.present("configs", json.configs()).stream().map(VotingConfigJson::toConfig).toList());
     }
 
     /** @throws UnreadableRecord with a message that names the annotation and the error */
