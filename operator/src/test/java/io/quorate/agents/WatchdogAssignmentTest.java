@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Covers which groups get a config with a watchdog, and what their node is told. */
+/** Covers which groups get a config with a watchdog, and what their node's assignment contains. */
 class WatchdogAssignmentTest {
 
     private static final LeaseTiming PLAIN = LeaseTiming.of(Duration.ofSeconds(8));
