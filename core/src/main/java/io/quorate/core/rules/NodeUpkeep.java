@@ -170,10 +170,12 @@ public final class NodeUpkeep {
      * first, so that the claim of a slower operator fails; then the room is withdrawn.
      */
     public static List<Step> givenUp(Situation s) {
-        // A higher epoch would end the lease of a terminating pod, and so risk a reset of its node.
-        return Lists.any(s.record().unsettled(), i -> LateWrites.usesWatchdog(s, i))
-                ? List.of()
-                : givenUp(s, s.state().nodes().keySet());
+        return maySkipEpoch(s) ? givenUp(s, s.state().nodes().keySet()) : List.of();
+    }
+
+    /** A higher epoch would end the lease of a terminating pod, and so risk a reset of its node. */
+    static boolean maySkipEpoch(Situation s) {
+        return !Lists.any(s.record().unsettled(), i -> LateWrites.usesWatchdog(s, i));
     }
 
     /** The same for room on some nodes. */

@@ -30,7 +30,7 @@ public final class OwnerChange {
         var leaving = s.list().stream().filter(n -> !s.declared().lists(n)).toList();
         var givenUp = NodeUpkeep.givenUp(s, leaving);
         if (!givenUp.isEmpty()) {
-            return givenUp;
+            return NodeUpkeep.maySkipEpoch(s) ? givenUp : List.of();
         }
         var withdrawn = NodeUpkeep.farewell(s, leaving);
         return withdrawn.isEmpty()
