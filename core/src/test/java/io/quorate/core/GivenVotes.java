@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Parses the voting record and the agents' observations in a corpus case. */
 final class GivenVotes {
@@ -58,7 +59,7 @@ final class GivenVotes {
      * {@code unrequested db-0}, {@code exited db}; in the corpus, a container's ID is its name
      * <li>voters: {@code withdrawn PEERS_UNREACHABLE}, {@code outdated}, {@code voters n202 and n208 and n214}, {@code epoch 7}
      * <li>lease: {@code lease held}, {@code free}, {@code voteless 45s}, {@code sealed} or {@code sealed 3}, {@code holder has sealed}
-     * <li>seal: {@code asked}, {@code revocable}, {@code connecting}
+     * <li>seal: {@code asked}, {@code revocable}, {@code connecting}, {@code obstructs n208}, {@code permanent votes}
      * </ul>
      * With {@code watchdog 5}, the agents' configs have a watchdog of that many seconds. With {@code awaited}, db-0 mounts the agent's volume. The monotonic clock shows zero.
      */
@@ -79,7 +80,10 @@ final class GivenVotes {
                         argument(facts, "epoch ").map(Long::parseLong).orElse(0L)),
                 config.map(recorded -> lease(facts, recorded, owners)).orElseGet(QuorumLease.Unknown::new),
                 new AgentObservations.Seal(facts.contains("asked"), facts.contains("revocable"),
-                        facts.contains("connecting"), Map.of(), Optional.empty()),
+                        facts.contains("connecting"),
+                        names(facts, "obstructs ").stream()
+                                .collect(Collectors.toMap(node -> node, _ -> "it cannot seal")),
+                        facts.contains("permanent votes"), Optional.empty()),
                 GivenStorage.report(storage));
     }
 

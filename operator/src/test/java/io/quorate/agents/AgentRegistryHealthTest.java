@@ -28,6 +28,17 @@ class AgentRegistryHealthTest extends AgentRegistryFixture {
     }
 
     @Test
+    void a_vote_without_expiry_is_observed_once_a_voter_reports_it() {
+        List.of(1, 2, 3).forEach(this::sync);
+        assertThat(reconcile(RUNNING).seal().permanentVotes()).isFalse();
+
+        registry.recordSync("w2", new SyncRequest(2, "10.0.0.2", 7412, "", List.of(), null, Set.of(),
+                new VoteHealth(Set.of(GROUP), Set.of(), Map.of(), false)));
+
+        assertThat(reconcile(RUNNING).seal().permanentVotes()).isTrue();
+    }
+
+    @Test
     void packet_loss_concerns_the_groups_that_the_node_runs_with_that_peer() {
         reconcile(RUNNING);
         reportLoss(2, "w3");

@@ -96,4 +96,5 @@
 - {rule: "storage: a watchdog counts only if every config has one", file: core/owners/LateWrites.java, find: ".filter(VotingRecord::hasWatchdog)", replace: ""}
 - {rule: "storage: only the claimed node reports an unmount", file: core/owners/LateWrites.java, find: "assigned.isPresent() &&", replace: ""}
 - {rule: "storage: a lost kubelet unmounts nothing", file: core/owners/LateWrites.java, find: "s.online(instance.node()) &&", replace: ""}
-- {rule: "storage: a watched pod whose agent is gone waits for the seal", file: core/owners/LateWrites.java, find: "(watchedBoot(s, instance).isEmpty() || agents.seal().isObstructed())", replace: "true"}
+- {rule: "storage: a watched pod whose agent is gone waits for the seal", file: core/owners/LateWrites.java, find: "agents.seal().isObstructed() && agents.seal().permanentVotes()", replace: "true"}
+- {rule: "storage: a disconnected agent may still have an armed watchdog", file: core/owners/LateWrites.java, find: "&& agents.seal().permanentVotes()", replace: ""}

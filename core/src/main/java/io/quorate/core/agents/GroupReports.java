@@ -140,7 +140,11 @@ public record GroupReports(String uid, GroupRecord record, WatchRequest watch, L
                         && recentlyReports(v, _ -> latest.of(v).orElseThrow().canRevokeVotes())
                         && obstacle(v).isEmpty()),
                 latest.isNewLeader() && anyVoter(v -> !isActive(v.node()) && latest.of(v.node()).isEmpty()),
-                obstacles(), lastVoteAt);
+                obstacles(), otherVoters().anyMatch(this::hasPermanentVote), lastVoteAt);
+    }
+
+    private boolean hasPermanentVote(Member voter) {
+        return latest.of(voter).filter(agent -> agent.health().permanent().contains(uid)).isPresent();
     }
 
     /** The active node helps with a seal only once it has lost its lease. */
@@ -169,8 +173,8 @@ public record GroupReports(String uid, GroupRecord record, WatchRequest watch, L
                 .map(error -> error.isEmpty() ? "it is not connected to the operator" : error)
                 .or(() -> latest.of(voter).isEmpty()
                         ? Optional.of("it has lost its stored votes")
-                        : latest.of(voter).filter(agent -> agent.health().permanent().contains(uid))
-                                .map(_ -> "it gave a vote without expiry to an agent that shut down"));
+                        : Optional.of("it gave a vote without expiry to an agent that shut down")
+                                .filter(_ -> hasPermanentVote(voter)));
     }
 
     Optional<Duration> lastVoteAt() {

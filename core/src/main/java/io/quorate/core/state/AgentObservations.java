@@ -19,7 +19,7 @@ public record AgentObservations(Availability availability, Pods pods, Voters vot
     public static final AgentObservations NONE = new AgentObservations(new Availability(Map.of(), false, Set.of()),
             new Pods(Optional.empty(), Set.of(), Set.of(), Set.of(), Set.of()),
             new Voters(Optional.empty(), false, Optional.empty(), 0), new QuorumLease.Unknown(),
-            new Seal(false, false, false, Map.of(), Optional.empty()), NodeStorage.NONE);
+            new Seal(false, false, false, Map.of(), false, Optional.empty()), NodeStorage.NONE);
 
     /**
      * @param unavailable the error of each node whose agent cannot serve the group; empty text if it has not synced recently
@@ -56,10 +56,11 @@ public record AgentObservations(Availability availability, Pods pods, Voters vot
      * @param revocable whether enough of the other voters for a seal are connected, and stop voting on request
      * @param votersConnecting whether the operator has only just become the leader, and one of the other voters has not synced yet
      * @param obstacles why each voter cannot seal, by node; empty unless too few are left that can
+     * @param permanentVotes whether one of the other voters has given a vote without expiry
      * @param lastVoteAt when the free votes were last granted, on the clock of {@link Agents#now}, if their voters know that
      */
     public record Seal(boolean requested, boolean revocable, boolean votersConnecting, Map<String, String> obstacles,
-            Optional<Duration> lastVoteAt) {
+            boolean permanentVotes, Optional<Duration> lastVoteAt) {
         public boolean isObstructed() { return !obstacles.isEmpty(); }
     }
 
