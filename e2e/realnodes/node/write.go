@@ -27,6 +27,12 @@ func write(file string) error {
 			return err
 		}
 	}
+	failure := make(chan error)
+	if dir := os.Getenv("OVERWRITE_DIR"); dir != "" {
+		if err := startOverwriting(dir, os.Getenv("POD_UID"), failure); err != nil {
+			return err
+		}
+	}
 	term := make(chan os.Signal, 1)
 	signal.Notify(term, syscall.SIGTERM)
 	for {
@@ -35,6 +41,8 @@ func write(file string) error {
 			return err
 		}
 		select {
+		case err := <-failure:
+			return err
 		case <-term:
 			if os.Getenv("IGNORE_TERM") == "" {
 				return nil
