@@ -138,6 +138,8 @@ public final class OperatorClient implements AutoCloseable {
             if (!currentState(sentAt).equals(reported) || !overdue.containsAll(voting.groupsWithOverdueHolder())) {
                 client.abort();
                 endpoints.onConnectionClosed();
+                // The change may be an expired vote whose seal is already requested.
+                voting.sealEpochs();
                 return;
             }
         }

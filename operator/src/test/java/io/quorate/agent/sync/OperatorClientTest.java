@@ -1,5 +1,7 @@
 package io.quorate.agent.sync;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.sun.net.httpserver.HttpExchange;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -18,6 +20,7 @@ import io.quorate.port.SecretApi;
 import io.quorate.serving.CaBundleTarget;
 import io.quorate.serving.TlsServer;
 import io.quorate.wire.Assignment;
+import io.quorate.wire.SyncRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -33,8 +36,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongFunction;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -121,27 +125,42 @@ class OperatorClientTest {
     /** The operator may have been running on that peer's node, and then the pending response never arrives. */
     @Test
     void the_long_poll_restarts_when_a_peer_stops_renewing_its_lease() throws IOException {
+        assertThat(requestAfterPeerIsSilentFor(Duration.ofSeconds(4), 0).groups()).singleElement().returns(0L,
+                SyncRequest.GroupState::sealedEpoch);
+    }
+
+    /** With a watchdog, the operator asks for the seal seconds before the votes expire, and so has no reason to respond when they do. */
+    @Test
+    void a_requested_seal_is_made_as_soon_as_the_vote_expires() throws IOException {
+        assertThat(requestAfterPeerIsSilentFor(Duration.ofSeconds(20), 1).groups()).singleElement().returns(1L,
+                SyncRequest.GroupState::sealedEpoch);
+    }
+
+    /** Lets time pass while a voter's long poll is pending, and returns the request with which the voter restarts it. */
+    private SyncRequest requestAfterPeerIsSilentFor(Duration silence, long epochToSeal) throws IOException {
         var installation = new FakeInstallation();
         Files.writeString(dir.resolve("token"), "token");
         var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         var now = new AtomicReference<>(Duration.ofMinutes(1));
-        var requests = new AtomicInteger();
-        var endpoint = new TlsServer.Endpoint("port", 0, "/agents", _ -> requests.incrementAndGet(),
+        var requests = new CopyOnWriteArrayList<String>();
+        var endpoint = new TlsServer.Endpoint("port", 0, "/agents",
+                exchange -> requests.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)),
                 Duration.ofMillis(100));
         try (var server = new TlsServer(endpoint, installation, installation, Clock.systemUTC());
                 var active = new VotingService(VoterStateStore.open(dir.resolve("w1"), "w1"), now::get, loopback);
                 var voter = new VotingService(VoterStateStore.open(dir.resolve("w2"), "w2"), now::get, loopback)) {
             Awaitility.await().until(server::hasCertificate);
             var peers = Map.of(active.self(), active.address(), voter.self(), voter.address());
-            var assignment = new Assignment(GROUP, "shop/db", "key", peers, 1, Optional.empty(), false, 0, Map.of(),
-                    Set.of());
-            voter.assign(assignment);
+            LongFunction<Assignment> assignment = epoch -> new Assignment(GROUP, "shop/db", "key", peers, 1,
+                    Optional.empty(), false, epoch, Map.of(), Set.of());
+            voter.assign(assignment.apply(0));
             active.assign(new Assignment(GROUP, "shop/db", "key", peers, 1, Optional.of(new VotingConfig(1,
                     List.of(active.self(), voter.self(), new Member("w3", 3)), LeaseTiming.of(Duration.ofSeconds(8)))),
                     false,
                     0, Map.of(), Set.of()));
             active.runRound();
             Awaitility.await().until(() -> voter.votedFor(GROUP).isPresent());
+            voter.assign(assignment.apply(epochToSeal));
             var pods = new PodSupervisor(voter, new PermitStore(dir.resolve("permits"), System.out::println),
                     new ReleasedPodStore(dir.resolve("released")), new Host(dir, "boot-1",
                             now::get));
@@ -149,11 +168,12 @@ class OperatorClientTest {
                     dir.resolve("token"), dir.resolve("ca.crt"), voter, pods, () -> NodeStorage.NONE,
                     new AssignmentStore(dir.resolve("duties")),
                     () -> {})) {
-                Awaitility.await("the long poll is pending").until(() -> requests.get() == 1);
+                Awaitility.await("the long poll is pending").until(() -> requests.size() == 1);
 
-                now.set(now.get().plusSeconds(4));
+                now.set(now.get().plus(silence));
 
-                Awaitility.await("the long poll is restarted").until(() -> requests.get() == 2);
+                Awaitility.await("the long poll is restarted").until(() -> requests.size() == 2);
+                return SyncRequest.read(requests.getLast());
             }
         }
     }
