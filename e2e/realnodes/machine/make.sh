@@ -1,5 +1,5 @@
 #!/bin/sh
-# Makes what a virtual machine of a node begins with, in a folder: Debian's kernel, and the files that it has first.
+# Writes the boot files of a virtual machine to a directory: Debian's kernel, and an initial RAM disk.
 set -eu
 own=$(realpath "$0")
 cd "$1"
@@ -9,9 +9,15 @@ apt-get download -q "$package" busybox-static >&2
 for file in *.deb; do dpkg -x "$file" unpacked; done
 mkdir -p first/bin first/modules
 cp unpacked/bin/busybox first/bin/
-for module in virtio_ring virtio virtio_pci_modern_dev virtio_pci_legacy_dev virtio_pci failover net_failover virtio_net \
-    9pnet 9pnet_virtio netfs fscache 9p overlay veth virtio_blk jbd2 mbcache crc16 crc32c_generic ext4; do
-  find unpacked/lib/modules -name "$module.ko" -exec cp {} first/modules/ \;
+# Copies a module and its dependencies, and lists them in the order in which they can be loaded.
+add() (
+  [ ! -e "first/modules/$1.ko" ] || return 0
+  cp "$(find unpacked/lib/modules -name "$1.ko")" first/modules/
+  for dependency in $(tr '\0' '\n' <"first/modules/$1.ko" | sed -n 's/^depends=//p' | tr , ' '); do add "$dependency"; done
+  echo "$1" >>first/modules/order
+)
+for module in virtio_pci virtio_net virtio_blk 9pnet_virtio 9p overlay veth crc32c_generic ext4 xfs rbd nfsv3 nfsv4 softdog; do
+  add $module
 done
 cat >first/init <<'END'
 #!/bin/busybox sh
@@ -20,10 +26,7 @@ cat >first/init <<'END'
 mkdir -p /proc /dev /host /own /root
 mount -t proc proc /proc
 mount -t devtmpfs dev /dev
-# Again and again: some need others, and nobody has to know which.
-for _ in 1 2 3 4 5 6; do
-  for module in /modules/*; do insmod "$module" 2>/dev/null && rm "$module"; done
-done
+for module in $(cat /modules/order); do insmod "/modules/$module.ko"; done
 for word in $(cat /proc/cmdline); do
   case $word in tick=* | folder=* | begin=*) eval "$word" ;; esac
 done

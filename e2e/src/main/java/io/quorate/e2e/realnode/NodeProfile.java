@@ -4,6 +4,8 @@ package io.quorate.e2e.realnode;
 public enum NodeProfile {
     /** Short timeouts and no kube-proxy, so that tests are fast. */
     QUICK(5, 2, 2),
+    /** For a virtual machine, whose kubelet would spend its time on the reports of {@link #QUICK}, and miss their timeouts. */
+    EMULATED(12, 10, 300),
     /** The default timeouts, and kube-proxy. */
     PRODUCTION(40, 10, 300),
     /** The same, but the kubelet reports its volumes sooner, as docs/storage.md recommends. */

@@ -1,11 +1,8 @@
 package io.quorate.e2e.realnode;
 
-import io.quorate.e2e.binaries.Binaries;
+import io.quorate.e2e.binaries.DebianPackages;
 import io.quorate.e2e.process.Command;
-import io.quorate.e2e.process.CommandFailed;
 import io.quorate.e2e.process.Unmet;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,14 +11,13 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 
 /**
- * The boot files of a QEMU virtual machine.
+ * The boot files and the size of a QEMU virtual machine.
  *
  * @param initrd the initial RAM disk, which the guest uses until it has mounted the host's file system
  */
-public record VirtualMachine(Path kernel, Path initrd) {
+public record VirtualMachine(Path kernel, Path initrd, int cpus) {
     /** The guest's init. It runs from the host's file system. */
     static final Path SYSTEMD = Path.of("/lib/systemd/systemd");
     private static final String QEMU = "qemu-system-x86_64";
@@ -44,25 +40,18 @@ public record VirtualMachine(Path kernel, Path initrd) {
         if (!Files.isExecutable(SYSTEMD)) {
             throw new Unmet("a virtual machine needs " + SYSTEMD + ": install systemd");
         }
-        var source = Binaries.source().resolveSibling("realnodes").resolve("machine");
-        var dir = Binaries.cache().resolve("machine");
-        try {
-            // The script copies itself here as its last step, which marks the cache entry as complete.
-            var marker = dir.resolve("make.sh");
-            if (!Files.exists(marker) || Files.mismatch(marker, source.resolve("make.sh")) >= 0) {
-                Files.createDirectories(dir);
-                Command.run(List.of("/bin/sh", source.resolve("make.sh").toString(), dir.toString()), Map.of());
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (CommandFailed e) {
-            throw new Unmet("a virtual machine needs a kernel from Debian's packages: " + e.getMessage());
-        }
-        return new VirtualMachine(dir.resolve("kernel"), dir.resolve("first.gz"));
+        var dir = DebianPackages.unpack("machine");
+        return new VirtualMachine(dir.resolve("kernel"), dir.resolve("first.gz"), 2);
+    }
+
+    /** On a busy host, one CPU is faster than two, which spend much of their time waiting for each other. */
+    public VirtualMachine withOneCpu() {
+        return new VirtualMachine(kernel, initrd, 1);
     }
 
     /**
-     * Returns the QEMU command line. It disables the CPU's fast string instructions, which QEMU emulates byte by byte.
+     * Returns the QEMU command line. It disables the CPU's fast string instructions, which QEMU emulates byte by byte,
+     * and five-level paging, which makes each TLB miss slower.
      *
      * @param sharedDir the host directory that the guest can write; the rest of the host is read-only
      * @param startScript the script that the guest runs after it has booted
@@ -71,7 +60,8 @@ public record VirtualMachine(Path kernel, Path initrd) {
      */
     List<String> command(Path sharedDir, Path startScript, Path disk, Path log, Path monitor, String tapDevice,
             String macAddress) {
-        return List.of(QEMU, "-accel", "tcg,thread=multi", "-cpu", "max,-erms,-fsrm", "-smp", "2", "-m", "2560",
+        return List.of(QEMU, "-accel", "tcg,thread=multi", "-cpu", "max,-erms,-fsrm,-la57", "-smp",
+                String.valueOf(cpus), "-m", "2560",
                 "-display", "none", "-no-reboot", "-serial", "file:" + log.resolve("console.log"), "-monitor",
                 "unix:" + monitor + ",server=on,wait=off", "-rtc",
                 "base=" + LocalDateTime.now(ZoneOffset.UTC).plus(CLOCK_OFFSET).truncatedTo(ChronoUnit.SECONDS)

@@ -28,7 +28,12 @@ import org.awaitility.Awaitility;
  */
 public final class VirtualNode implements AutoCloseable {
 
+    /** The path of the guest's softdog. Real nodes can have a test watchdog at the same path. */
+    public static final String WATCHDOG = "/run/watchdog";
+
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
+    /** A MAC address that no machine has. */
+    private static final String NOBODY = "02:51:52:54:00:ff";
 
     private final ControlPlane plane;
     private final NodeNetwork network;
@@ -51,10 +56,20 @@ public final class VirtualNode implements AutoCloseable {
         this.machine = machine;
         this.number = number;
         files = new NodeFiles(plane.dir().resolve("n" + number), programs, network.pods(number), true,
-                NodeProfile.QUICK);
+                NodeProfile.EMULATED);
     }
 
     public String name() { return "n" + number; }
+
+    /** Makes systemd run a program from the next boot on. Its output goes to the node's log of that name. */
+    public void addService(String name, String... command) {
+        try {
+            Files.writeString(Files.createDirectories(files.dir().resolve("services")).resolve(name),
+                    String.join(" ", command));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /** Powers the machine on, without waiting until the node is Ready. Only the first boot loads the images and connects the link. */
     public void boot(Path... images) {
@@ -76,6 +91,34 @@ public final class VirtualNode implements AutoCloseable {
     /** Loses whatever the guest has not written to its disk. */
     public void powerOff() { process.kill(); }
 
+    /** Returns false after a power cut, and also after a reset, which ends QEMU. */
+    public boolean running() {
+        return process.alive();
+    }
+
+    /** Returns what the kernel and systemd have printed during the last boot. */
+    public String console() {
+        return read(files.dir().resolve("log/console.log"));
+    }
+
+    /** Returns the logs of the containers with this name. They are written to the host at once, so a reset loses no line. */
+    public String logsOf(String container) {
+        try (var paths = Files.walk(files.dir().resolve("log/pods"))) {
+            return paths.filter(path -> path.getParent().endsWith(container)).sorted().map(VirtualNode::read)
+                    .collect(Collectors.joining());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String read(Path log) {
+        try {
+            return Files.readString(log, StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Waits until the node is Ready under the ID of the current boot. */
     public void awaitReady() {
         var bootId = shell("cat /proc/sys/kernel/random/boot_id").strip();
@@ -93,14 +136,28 @@ public final class VirtualNode implements AutoCloseable {
     public void awaitCsiDriver() {
         var log = files.dir().resolve("log/kubelet.log");
         Awaitility.await("the kubelet of " + name() + " has registered the CSI driver").atMost(READY_TIMEOUT)
-                .pollInterval(Duration.ofSeconds(1)).until(() -> Files.readString(log, StandardCharsets.ISO_8859_1),
-                        text -> text.lastIndexOf("Register new plugin") > Math.max(text.lastIndexOf("Kubelet version"),
-                                text.lastIndexOf("RegisterPlugin error")));
+                .pollInterval(Duration.ofSeconds(1)).until(() -> read(log),
+                        text -> text.lastIndexOf("Register new plugin with name: quorate.io") > Math
+                                .max(text.lastIndexOf("Kubelet version"), text.lastIndexOf("RegisterPlugin error")));
     }
 
     public void linkDown() { NodeNetwork.ip("link", "set", network.link(number), "down"); }
 
     public void linkUp() { NodeNetwork.ip("link", "set", network.link(number), "up"); }
+
+    /** Makes the machine's packets get lost until {@link #unmute}, except those for this server. */
+    public void muteExceptFor(RealNode server) {
+        shell(Stream.concat(Stream.of(network.address()), otherNodes().mapToObj(network::address))
+                .filter(address -> !address.equals(server.address()))
+                .map(address -> "neigh replace " + address + " lladdr " + NOBODY + " dev eth0 nud permanent\n")
+                .collect(Collectors.joining("", "ip -batch - <<END\n", "END")));
+    }
+
+    public void unmute() { shell("ip neigh flush dev eth0 nud permanent"); }
+
+    private IntStream otherNodes() {
+        return IntStream.rangeClosed(1, NodeNetwork.MOST).filter(other -> other != number);
+    }
 
     /** Pauses the whole machine, including its clock. */
     public void pause() { sendToMonitor("stop"); }
@@ -166,7 +223,7 @@ public final class VirtualNode implements AutoCloseable {
         try {
             Awaitility.await("containerd has created its socket").until(() -> Files.exists(socket));
             images.forEach(image -> run(programs.containerd().resolveSibling("ctr").toString(), "-a", socket.toString(),
-                    "-n", "k8s.io", "images", "import", "--local", "--snapshotter", "native", image.toString()));
+                    "-n", "k8s.io", "images", "import", "--local", "--snapshotter", "overlayfs", image.toString()));
         } finally {
             containerd.stop(Duration.ofSeconds(5));
         }
@@ -178,10 +235,11 @@ public final class VirtualNode implements AutoCloseable {
 
     /** Writes the guest's start script, preceded by the variables that it needs. */
     private void writeStartScript(Path startScript) {
-        var routes = IntStream.rangeClosed(1, NodeNetwork.MOST).filter(other -> other != number)
+        var routes = otherNodes()
                 .mapToObj(other -> network.pods(other) + "," + network.address(other)).collect(Collectors.joining(" "));
         var variables = Map.of("DIR", files.dir(), "NAME", name(), "ADDRESS", network.address(number), "GATEWAY",
-                network.address(), "ROUTES", routes, "SYSTEMD", VirtualMachine.SYSTEMD, "CONTAINERD",
+                network.address(), "ROUTES", routes, "SYSTEMD", VirtualMachine.SYSTEMD, "WATCHDOG", WATCHDOG,
+                "CONTAINERD",
                 programs.containerd().getParent(), "KUBELET", programs.kubelet(), "KUBECONFIG",
                 plane.kubeconfig("system:node:" + name()));
         try {

@@ -13,6 +13,14 @@ mount /dev/vda /mnt
 mkdir -p /mnt/lib /mnt/log
 mount --bind /mnt/lib /var/lib
 mount --bind /mnt/log /var/log
+# Otherwise each volume would appear here too, and double the work of systemd and the kubelet.
+umount /mnt
+mkdir -p $DIR/log/pods /var/log/pods
+mount --bind $DIR/log/pods /var/log/pods
+mknod -m 600 $WATCHDOG c 10 130
+# Unlike a real node, the machine has its own devices, so privileged containers may use them.
+# The native snapshotter copies the image for each container, which can take minutes under emulation.
+sed -e /privileged_without_host_devices/d -e 's/snapshotter = "native"/snapshotter = "overlayfs"/' $DIR/containerd.toml >/run/containerd.toml
 cat $DIR/machine-id >/etc/machine-id
 for setting in vm/overcommit_memory=1 vm/panic_on_oom=0 kernel/panic=10 kernel/panic_on_oops=1 \
     kernel/keys/root_maxkeys=1000000 kernel/keys/root_maxbytes=25000000 net/ipv4/ip_forward=1; do
@@ -27,14 +35,17 @@ for route in $ROUTES; do ip route add "${route%,*}" via "${route#*,}"; done
 
 # The machine shares the host's files, so it must start none of the host's units.
 mkdir /run/units
-printf '[Unit]\nDefaultDependencies=no\nWants=containerd.service kubelet.service commands.service\n' >/run/units/node.target
+printf '[Unit]\nDefaultDependencies=no\n' >/run/units/node.target
+# While the kubelet and containerd start a pod, they would otherwise leave the agent too little time to renew its votes.
+printf '[Unit]\nDefaultDependencies=no\n[Slice]\nCPUWeight=20\n' >/run/units/system.slice
 unit() {
+  echo "Wants=$1.service" >>/run/units/node.target
   cat >/run/units/$1.service <<END
 [Unit]
 DefaultDependencies=no
 StartLimitIntervalSec=0
 [Service]
-Environment=PATH=$PATH HOME=$DIR HTTP2_READ_IDLE_TIMEOUT_SECONDS=4 HTTP2_PING_TIMEOUT_SECONDS=2
+Environment=PATH=$PATH HOME=$DIR HTTP2_READ_IDLE_TIMEOUT_SECONDS=8 HTTP2_PING_TIMEOUT_SECONDS=8
 ExecStart=$2
 Restart=always
 RestartSec=1
@@ -45,7 +56,7 @@ END
 }
 # Runs the commands of the test, which arrive as a file so that they need no network.
 cat >/run/commands.sh <<END
-while sleep 0.5; do
+while sleep 1; do
   if [ -e $DIR/command ]; then
     sh -e $DIR/command >$DIR/output 2>&1
     echo \$? >$DIR/status
@@ -53,9 +64,12 @@ while sleep 0.5; do
   fi
 done
 END
-unit containerd "$CONTAINERD/containerd -c $DIR/containerd.toml"
+unit containerd "$CONTAINERD/containerd -c /run/containerd.toml"
 unit kubelet "$KUBELET --config=$DIR/kubelet.yaml --kubeconfig=$KUBECONFIG --hostname-override=$NAME --node-ip=$ADDRESS"
 unit commands "/bin/sh /run/commands.sh"
+for service in $DIR/services/*; do
+  [ ! -e $service ] || unit ${service##*/} "$(cat $service)"
+done
 # systemd would otherwise take the machine for the container in which the host may run.
 rm -f /.dockerenv
 export SYSTEMD_UNIT_PATH=/run/systemd/system.control:/run/systemd/transient:/run/units SYSTEMD_GENERATOR_PATH=/run/none

@@ -2,8 +2,8 @@ package io.quorate.e2e.realnodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.Sharded;
+import io.quorate.e2e.fixture.realnode.EmulatedNodes;
 import io.quorate.e2e.fixture.realnode.NodesWithAgents;
 import io.quorate.e2e.fixture.realnode.OnRealNodes;
 import io.quorate.e2e.fixture.realnode.Story;
@@ -47,12 +47,7 @@ class VirtualMachineTest {
     static void boot() {
         var kernel = VirtualMachine.prepare();
         nodes = new NodesWithAgents(dir, "unused");
-        // Each startup probe starts a JVM. Under emulation that takes longer than the probe's timeout, and occupies both CPUs.
-        var plane = nodes.cluster.plane();
-        plane.kubectl("-n", Cluster.INSTALLED, "patch", "daemonset", "quorate-agent", "-p",
-                "spec: {template: {spec: {containers: [{name: agent, startupProbe: null}, {name: guard, startupProbe: null}]}}}");
-        plane.kubectl("-n", Cluster.INSTALLED, "rollout", "status", "daemonset/quorate-agent");
-        machine = nodes.cluster.machine(kernel);
+        machine = EmulatedNodes.add(nodes.cluster, kernel);
         machine.boot(dir.resolve("image.tar"));
     }
 
@@ -63,16 +58,8 @@ class VirtualMachineTest {
         }
     }
 
-    /**
-     * Waits until the machine is eligible, or the group would start on the next node. Under emulation, its agent can need half
-     * a minute to reconnect after the previous test.
-     */
     private static Story story(String name) {
-        // A failed test may have left the link down.
-        machine.linkUp();
-        machine.awaitReady();
-        nodes.cluster.awaitAgents(4);
-        machine.awaitCsiDriver();
+        EmulatedNodes.awaitEligible(nodes.cluster, machine);
         return new Story(nodes.cluster, name, List.of(machine.name(), "n2", "n3")).withSidecar().withTimeout(TIMEOUT);
     }
 

@@ -1,0 +1,23 @@
+package main
+
+import (
+	"fmt"
+	"os/exec"
+	"path/filepath"
+)
+
+// fuseClient mounts the files that rbd-fuse provides in a directory, for nodes whose kernel has no rbd driver.
+type fuseClient struct {
+	directory string
+}
+
+func (c fuseClient) mount(image, target, fsType string) error {
+	output, err := exec.Command("mount", "-t", fsType, "-o", "loop", filepath.Join(c.directory, image), target).CombinedOutput()
+	if err != nil {
+		return fmt.Errorf("%w: %s", err, output)
+	}
+	return nil
+}
+
+// release has nothing to do, because the kernel releases the loop device after the last unmount.
+func (fuseClient) release(string) error { return nil }
