@@ -15,6 +15,8 @@ import io.quorate.e2e.fixture.realnode.RealCluster;
 import io.quorate.e2e.fixture.realnode.Story;
 import io.quorate.e2e.process.Command;
 import io.quorate.e2e.realnode.OperatorImage;
+import io.quorate.e2e.storage.TestDisk;
+import io.quorate.e2e.storage.TestWatchdog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,7 +59,37 @@ class AgentUpgradeTest {
         upgradeAndRollBack(ReleasedOperator.V0_2_0, dir);
     }
 
-    private void upgradeAndRollBack(String release, Path dir) throws IOException {
+    @Test
+    @Tag(Prebuild.RELEASED_IMAGE + ReleasedOperator.V0_2_0)
+    void an_upgrade_that_adds_the_watchdog_and_its_rollback_reset_no_node(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path dir) throws IOException {
+        var mode = TestDisk.Mode.SHARED_WITHOUT_ATTACHMENTS;
+        TestDisk.prepare(mode);
+        withRelease(ReleasedOperator.V0_2_0, dir, cluster -> {
+            cluster.addWatchdogs(TestWatchdog.DEVICE);
+            try (var disk = new TestDisk(plane, cluster.nodes(), mode); var story = new Story(cluster, "shop")) {
+                var first = story.beginsOnDisk(disk);
+                story.awaitReason("ReadyToFailOver", "NoFencing");
+
+                upgrade(CHART, "agent.watchdog.device=" + TestWatchdog.DEVICE);
+                awaitAgents(story, NEW);
+                assertThat(story.awaitReason("ReadyToFailOver", "SuccessorReady")).contains("watchdog");
+                assertThat(cluster.watchdogs()).map(TestWatchdog::isArmed).containsExactly(true, false, false);
+                story.hasGoneOn(first);
+
+                helm("rollback", "quorate", "1");
+                awaitAgents(story, OLD);
+                story.until("all watchdogs are disarmed",
+                        () -> cluster.watchdogs().stream().noneMatch(TestWatchdog::isArmed));
+                story.awaitReason("ReadyToFailOver", "NoFencing");
+                story.hasGoneOn(first);
+                assertThat(cluster.watchdogs()).flatMap(TestWatchdog::resets).isEmpty();
+            }
+        });
+    }
+
+    /** Runs a test in a new cluster in which this release is installed. The nodes also have today's image. */
+    private void withRelease(String release, Path dir, Consumer<RealCluster> test) throws IOException {
         assumeTrue(Files.exists(OperatorImage.FILES),
                 "The image has not been built: run mvn -DskipTests -pl dist -am package");
         var oldChart = ReleasedOperator.chart(release, dir);
@@ -67,12 +101,19 @@ class AgentUpgradeTest {
             cluster.load(programs -> OperatorImage.build(programs, dir.resolve("new")));
             helm("install", "quorate", oldChart.toString(), "--create-namespace", "--wait", "--set",
                     "operator.image.repository=" + OperatorImage.REPOSITORY + ",operator.image.tag=" + OLD);
+            test.accept(cluster);
+        }
+    }
+
+    private void upgradeAndRollBack(String release, Path dir) throws IOException {
+        var chartThatKeepsAgentPods = chartThatKeepsAgentPods(dir).toString();
+        withRelease(release, dir, cluster -> {
             try (var story = new Story(cluster, "shop")) {
                 var first = story.begins();
                 awaitSelfFencing(story);
 
                 // A new agent takes over the old one's files, and holds the group by the votes of old agents.
-                upgrade(chartThatKeepsAgentPods(dir).toString());
+                upgrade(chartThatKeepsAgentPods);
                 kubectl("rollout", "status", "deployment/quorate", "--timeout=180s");
                 kubectl("delete", "pod", "-l", "app.kubernetes.io/component=agent", "--field-selector",
                         "spec.nodeName=n1");
@@ -99,7 +140,7 @@ class AgentUpgradeTest {
                 story.awaitAnother(second);
                 assertThat(story.evidence()).isEqualTo("SelfFenced");
             }
-        }
+        });
     }
 
     /**
@@ -146,8 +187,9 @@ class AgentUpgradeTest {
         return chart;
     }
 
-    private void upgrade(String chart) {
-        helm("upgrade", "quorate", chart, "--reset-then-reuse-values", "--set-string", "operator.image.tag=" + NEW);
+    private void upgrade(String chart, String... values) {
+        helm("upgrade", "quorate", chart, "--reset-then-reuse-values", "--set-string", Stream
+                .concat(Stream.of("operator.image.tag=" + NEW), Stream.of(values)).collect(Collectors.joining(",")));
     }
 
     private void helm(String... arguments) { plane.helm(inReleaseNamespace(arguments)); }
