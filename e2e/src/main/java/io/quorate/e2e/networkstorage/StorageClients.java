@@ -59,8 +59,7 @@ public final class StorageClients {
         Runnable start = () -> {
             node.shell(
                     PREPARE_REAL_NODE.formatted(IMAGES, StorageServer.EXPORT, server.exportDevice(), packages.usr()));
-            // With several threads, rbd-fuse crashes when two images are opened at once.
-            node.start("rbd-fuse", "/usr/bin/rbd-fuse", "-f", "-s", "-c", server.cephConfig().toString(), IMAGES);
+            node.start("rbd-fuse", "/usr/bin/rbd-fuse", "-f", "-c", server.cephConfig().toString(), IMAGES);
             node.start("mounter", packages.mounter().toString(), DRIVER, node.name(), "fuse", IMAGES);
         };
         start.run();
