@@ -23,8 +23,6 @@ final class PostgresClient implements AutoCloseable {
 
     /** The settings of docs/clients.md. */
     private static final String TIMEOUTS = "connect_timeout=2 tcp_user_timeout=3000 keepalives_idle=1 keepalives_interval=1 keepalives_count=3";
-    /** The checks measure no time, and must survive a lost packet or a busy machine. */
-    private static final String CHECK_TIMEOUTS = "connect_timeout=30 tcp_user_timeout=30000";
     /** The number and the time in milliseconds. A database that has lost a row may issue its number again, but not its time. */
     private static final Pattern ROW = Pattern.compile("\\d+\\|\\d{13}");
 
@@ -33,14 +31,15 @@ final class PostgresClient implements AutoCloseable {
     private final RealNode client;
     private final Path programs = Postgres.programs();
     private final Path acknowledged;
-    private final String host;
+    private final String checkConnection;
     private final String name;
 
     /** Starts on a node once the database accepts connections. */
     PostgresClient(RealNode client, PostgresData data, String host) {
         this.client = client;
         name = "client-" + data.dir().getFileName();
-        this.host = host;
+        // A connection hangs if its source port still has a conntrack entry for an earlier pod. libpq tries each host from a new port.
+        checkConnection = connection(String.join(",", host, host, host), "connect_timeout=10 tcp_user_timeout=30000");
         acknowledged = data.dir().resolve("acknowledged");
         var script = data.dir().resolve("client.sql");
         try {
@@ -54,7 +53,8 @@ final class PostgresClient implements AutoCloseable {
                 .untilAsserted(() -> query("create table if not exists commits (id serial primary key,"
                         + " millis bigint default extract(epoch from clock_timestamp()) * 1000)"));
         client.start(name, "/bin/sh", "-c",
-                "while :; do %s -f %s >>%s; sleep 0.1; done".formatted(psql(TIMEOUTS), script, acknowledged));
+                "while :; do %s -f %s >>%s; sleep 0.1; done".formatted(psql(connection(host, TIMEOUTS)), script,
+                        acknowledged));
     }
 
     Optional<Instant> firstCommitAfter(Instant time) {
@@ -85,15 +85,15 @@ final class PostgresClient implements AutoCloseable {
     @Override
     public void close() { client.kill(name); }
 
-    private String connection(String timeouts) {
+    private static String connection(String host, String timeouts) {
         return "'host=%s user=postgres dbname=postgres %s'".formatted(host, timeouts);
     }
 
-    private String psql(String timeouts) {
-        return programs.resolve("psql") + " -qAtX -v ON_ERROR_STOP=1 " + connection(timeouts);
+    private String psql(String connection) {
+        return programs.resolve("psql") + " -qAtX -v ON_ERROR_STOP=1 " + connection;
     }
 
-    private String query(String sql) { return client.shell(psql(CHECK_TIMEOUTS) + " -c '" + sql + "'"); }
+    private String query(String sql) { return client.shell(psql(checkConnection) + " -c '" + sql + "'"); }
 
     /** Returns the rows whose commit the database has acknowledged, oldest first. */
     List<String> acknowledged() {
@@ -118,7 +118,7 @@ final class PostgresClient implements AutoCloseable {
     /** Returns the corruption that {@code pg_amcheck} reports, or an empty text. */
     String corruption() {
         return client.shell("PGOPTIONS=--client-min-messages=warning " + programs.resolve("pg_amcheck")
-                + " --install-missing --heapallindexed " + connection(CHECK_TIMEOUTS)
+                + " --install-missing --heapallindexed " + checkConnection
                 + " 2>&1 || echo failed").strip();
     }
 }
