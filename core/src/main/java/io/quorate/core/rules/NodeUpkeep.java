@@ -170,7 +170,8 @@ public final class NodeUpkeep {
      * first, so that the claim of a slower operator fails; then the room is withdrawn.
      */
     public static List<Step> givenUp(Situation s) {
-        return maySkipEpoch(s) ? givenUp(s, s.state().nodes().keySet()) : List.of();
+        var steps = givenUp(s, s.state().nodes().keySet());
+        return steps.isEmpty() || maySkipEpoch(s) ? steps : List.of();
     }
 
     /** A higher epoch would end the lease of a terminating pod, and so risk a reset of its node. */
