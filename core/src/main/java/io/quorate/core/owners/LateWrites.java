@@ -69,8 +69,10 @@ public final class LateWrites {
                 && !s.state().agents().storage().pod(instance.podUid()).unmounted() && !isLeftToKubelet(s, instance);
     }
 
-    /** Without an agent, no unmount is reported. A working kubelet is then trusted, unless the watchdog may still be armed. An agent that
-    * leaves disarms it once it has votes without expiry. */
+    /**
+     * Without an agent, no unmount is reported. A working kubelet is then trusted, unless the watchdog may still be armed. An agent that
+     * leaves disarms it once it has votes without expiry.
+     */
     private static boolean isLeftToKubelet(Situation s, Instance instance) {
         var agents = s.state().agents();
         return s.online(instance.node()) && agents.availability().unavailable().containsKey(instance.node())
