@@ -1,4 +1,4 @@
-// The storage side of the tests on real nodes: a CSI driver for one disk image, a watchdog, and a client that floods a CSI socket.
+// The storage side of the tests on real nodes: CSI drivers for a disk image and for Ceph RBD, a watchdog, and a client that floods a CSI socket.
 package main
 
 import (
@@ -11,6 +11,8 @@ import (
 )
 
 const usage = `usage: storage node DRIVER IMAGE NODE attachments|no-attachments
+       storage rbd-kernel DRIVER NODE MONITOR
+       storage rbd-fuse DRIVER NODE DIRECTORY
        storage controller DRIVER IMAGE exclusive|shared SOCKET
        storage disconnect IMAGE NODE
        storage session IMAGE SOCKET
@@ -22,7 +24,14 @@ func main() {
 	var err error
 	switch args := os.Args[1:]; {
 	case len(args) == 5 && args[0] == "node":
-		err = driver{name: args[1], disk: disk{args[2], args[3]}, attaches: args[4] == "attachments"}.serve()
+		base := plugin{name: args[1], node: args[3]}
+		err = base.serve(diskDriver{base, disk{args[2], args[3]}, args[4] == "attachments"})
+	case len(args) == 4 && args[0] == "rbd-kernel":
+		base := plugin{name: args[1], node: args[2]}
+		err = base.serve(rbdDriver{base, kernelClient{monitor: args[3]}})
+	case len(args) == 4 && args[0] == "rbd-fuse":
+		base := plugin{name: args[1], node: args[2]}
+		err = base.serve(rbdDriver{base, fuseClient{directory: args[3]}})
 	case len(args) == 5 && args[0] == "controller":
 		err = controller{name: args[1], image: args[2], exclusive: args[3] == "exclusive"}.serve(args[4])
 	case len(args) == 3 && args[0] == "disconnect":

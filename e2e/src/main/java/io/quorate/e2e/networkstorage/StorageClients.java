@@ -4,6 +4,7 @@ import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.process.Command;
 import io.quorate.e2e.realnode.RealNode;
 import io.quorate.e2e.realnode.VirtualNode;
+import io.quorate.e2e.storage.StoragePrograms;
 import java.util.List;
 import java.util.Map;
 
@@ -50,7 +51,7 @@ public final class StorageClients {
 
     /** @param machine must not have booted yet */
     public void install(VirtualNode machine) {
-        machine.addService("mounter", packages.mounter().toString(), DRIVER, machine.name(), "kernel",
+        machine.addService("mounter", StoragePrograms.driver().toString(), "rbd-kernel", DRIVER, machine.name(),
                 server.address() + ":6789");
     }
 
@@ -60,7 +61,7 @@ public final class StorageClients {
             node.shell(
                     PREPARE_REAL_NODE.formatted(IMAGES, StorageServer.EXPORT, server.exportDevice(), packages.usr()));
             node.start("rbd-fuse", "/usr/bin/rbd-fuse", "-f", "-c", server.cephConfig().toString(), IMAGES);
-            node.start("mounter", packages.mounter().toString(), DRIVER, node.name(), "fuse", IMAGES);
+            node.start("mounter", StoragePrograms.driver().toString(), "rbd-fuse", DRIVER, node.name(), IMAGES);
         };
         start.run();
         node.onBoot(start);
