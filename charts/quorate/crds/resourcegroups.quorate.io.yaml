@@ -858,6 +858,20 @@ spec:
                 description: The node on which the group holds its claim. Unset if
                   it holds none.
                 type: string
+              advice:
+                description: What you can do for the group, the most urgent first.
+                  If the group is stalled, the first entry is for that.
+                items:
+                  properties:
+                    command:
+                      description: A shell command that does it, or that shows what
+                        you need for it.
+                      type: string
+                    text:
+                      description: What to do, with any precondition.
+                      type: string
+                  type: object
+                type: array
               conditions:
                 description: 'Ready: the summary. Quorate: enough owners are online.
                   Active: the instance is ready. Exclusive: no other instance can

@@ -8,17 +8,18 @@ import io.quorate.api.v1alpha1.InDoubt;
 import io.quorate.api.v1alpha1.MachineSpec;
 import io.quorate.api.v1alpha1.OwnerStatus;
 import io.quorate.api.v1alpha1.ResourceGroup;
-import io.quorate.cli.model.Advice;
 import io.quorate.cli.model.GroupView;
 import io.quorate.cli.text.ExplainText;
 import io.quorate.cli.text.Table;
 import io.quorate.cli.text.Terminal;
+import io.quorate.core.reason.Kubectl;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Machine;
 import io.quorate.observe.node.Fences;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -77,7 +78,9 @@ final class ConfirmStopped extends Subcommand implements Callable<Integer> {
                 doubt.instance().pod(), doubt.accepts() ? "yes" : "no")));
         table.print(terminal);
         new ExplainText(terminal).printAdvice(doubts.stream().filter(doubt -> doubt.accepts() && doubt.nodeLost())
-                .map(doubt -> Advice.confirm(doubt.instance())).distinct().toList());
+                .map(doubt -> Kubectl.confirmStopped(doubt.instance().node(),
+                        Objects.requireNonNullElse(doubt.instance().bootID(), "")))
+                .distinct().toList());
         return 0;
     }
 

@@ -3,13 +3,11 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.quorate.api.v1alpha1.InDoubt;
-import io.quorate.cli.model.Advice;
 import io.quorate.cli.text.Terminal;
+import io.quorate.core.reason.Kubectl;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +32,7 @@ class ClusterTextTest {
     @Test
     void a_boot_id_is_one_word_of_the_suggested_command() throws IOException {
         var bootId = "x'; echo $(id) `id` \"";
-        var command = Advice.confirm(new InDoubt("db-0", "", "main", "w1", bootId, null, List.of(), null)).command();
+        var command = Kubectl.confirmStopped("w1", bootId).command();
 
         var shell = new ProcessBuilder("sh", "-c", "kubectl() { printf '%s' \"$5\"; }; " + command).start();
 

@@ -1,6 +1,7 @@
 package io.quorate.report;
 
 import io.quorate.core.reason.Reason;
+import io.quorate.core.reason.Remedy;
 import io.quorate.core.record.Sentences;
 import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
@@ -13,6 +14,13 @@ import java.util.stream.Stream;
 /** Overrides the conditions of a group whose reconciliation fails, so that its status promises nothing that Quorate cannot do. */
 public final class FailureConditions {
 
+    static final Remedy ALLOW_WRITE = new Remedy(
+            "Exempt the operator from the policy or webhook that the message names, or restore its role",
+            "kubectl get validatingadmissionpolicybindings,validatingwebhookconfigurations");
+    static final Remedy RESTORE_ACCESS = new Remedy(
+            "Fix the error that the message quotes; helm upgrade restores the operator's roles. Then check the installation",
+            "kubectl quorate check-install");
+
     private FailureConditions() {}
 
     /** Reports a step that the API server rejects. */
@@ -23,7 +31,7 @@ public final class FailureConditions {
             case Stalled -> c.type().yes(Reason.WriteRefused, message);
             case ReadyToFailOver -> c.answer() == Answer.FALSE ? c : c.type().no(Reason.WriteRefused, message);
             default -> c;
-        }).toList());
+        }).toList()).withAdvice(List.of(ALLOW_WRITE));
     }
 
     /** Reports that the plan lacks an input. A group that is stalled anyway keeps that reason, whose message has the remedy. */
@@ -36,7 +44,8 @@ public final class FailureConditions {
                     : failed(c.type(), message);
             case ReadyToFailOver -> failed(c.type(), message);
             default -> c;
-        }).toList());
+        }).toList()).withAdvice(
+                Stream.concat(report.advice().stream().filter(_ -> stalled), Stream.of(RESTORE_ACCESS)).toList());
     }
 
     /** Returns the conditions of a group for which no plan can be computed. */

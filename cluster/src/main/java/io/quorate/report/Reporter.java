@@ -8,7 +8,9 @@ import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.core.owners.Relocations.Phase;
+import io.quorate.core.reason.Kubectl;
 import io.quorate.core.reason.Reason;
+import io.quorate.core.reason.Remedy;
 import io.quorate.core.record.Decision;
 import io.quorate.core.report.ConditionType;
 import io.quorate.core.report.Report;
@@ -64,12 +66,14 @@ public final class Reporter {
 
     /** Reports that the API server rejects a write for a group that has not been planned yet. */
     public void refused(ResourceGroup group, String why) {
-        stalled(group, Reason.WriteRefused, "The API server rejected the operator's next write: " + why);
+        stalled(group, Reason.WriteRefused, "The API server rejected the operator's next write: " + why,
+                FailureConditions.ALLOW_WRITE);
     }
 
     /** Reports that no plan can be computed for the group. */
     public void failing(ResourceGroup group, String why) {
-        write(StatusView.with(FailureConditions.unknown(why), group, clock.instant()), group);
+        write(StatusView.with(FailureConditions.unknown(why), FailureConditions.RESTORE_ACCESS, group, clock.instant()),
+                group);
     }
 
     /** Tells how a request by hand stands. */
@@ -89,12 +93,14 @@ public final class Reporter {
     public void unreadable(ResourceGroup group, String why) {
         stalled(group, Reason.SpecUnreadable, why
                 + "; Quorate does not manage this group, and its running pods keep running. To resume, "
-                + Events.TO_BE_READ);
+                + Events.TO_BE_READ,
+                new Kubectl(group.getMetadata().getNamespace(), group.getMetadata().getName())
+                        .editGroup("Remove the setting that the message names, or upgrade Quorate"));
     }
 
-    private void stalled(ResourceGroup group, Reason reason, String message) {
+    private void stalled(ResourceGroup group, Reason reason, String message, Remedy remedy) {
         write(StatusView.with(List.of(ConditionType.Stalled.yes(reason, message),
-                ConditionType.Ready.no(reason, message)), group, clock.instant()), group);
+                ConditionType.Ready.no(reason, message)), remedy, group, clock.instant()), group);
     }
 
     boolean tell(Report report, ResourceGroup group) {

@@ -2,6 +2,7 @@ package io.quorate.report;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.quorate.api.v1alpha1.AdviceStatus;
 import io.quorate.api.v1alpha1.HeldPod;
 import io.quorate.api.v1alpha1.InDoubt;
 import io.quorate.api.v1alpha1.MachineSpec;
@@ -13,6 +14,7 @@ import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.api.v1alpha1.ResourceStatus;
 import io.quorate.core.owners.Owner;
 import io.quorate.core.owners.Quorum;
+import io.quorate.core.reason.Remedy;
 import io.quorate.core.record.Avoidance;
 import io.quorate.core.record.Machine;
 import io.quorate.core.report.Report;
@@ -57,19 +59,24 @@ final class StatusView {
                         : report.heldPods().stream().limit(DOUBTS).map(p -> new HeldPod(p.name(), p.uid(), p.message()))
                                 .toList(),
                 report.history().stream().limit(SHOWN).map(HistoryView::of).toList(),
-                report.recovery().map(HistoryView::of).orElse(null),
+                report.recovery().map(HistoryView::of).orElse(null), advice(report.advice()),
                 report.conditions().stream().map(c -> condition(c, generation, before, now)).toList());
     }
 
     /** The status as it was, with what is to be said first of the spec as it is. */
-    static ResourceGroupStatus with(List<Report.Condition> said, ResourceGroup group, Instant now) {
+    static ResourceGroupStatus with(List<Report.Condition> said, Remedy remedy, ResourceGroup group, Instant now) {
         var status = Optional.ofNullable(group.getStatus()).orElse(ResourceGroupStatus.EMPTY);
         var before = group.conditions();
         var types = said.stream().map(c -> c.type().name()).toList();
         return status.withObservedGeneration(group.getMetadata().getGeneration())
                 .withConditions(Stream.concat(before.stream().filter(c -> !types.contains(c.getType())),
                         said.stream().map(c -> condition(c, group.getMetadata().getGeneration(), before, now)))
-                        .toList());
+                        .toList())
+                .withAdvice(advice(List.of(remedy)));
+    }
+
+    private static List<AdviceStatus> advice(List<Remedy> remedies) {
+        return remedies.stream().map(remedy -> new AdviceStatus(remedy.text(), remedy.command())).toList();
     }
 
     private static OwnerStatus owner(Owner owner, List<Avoidance> avoided) {

@@ -54,7 +54,8 @@ class MetersTest {
         return new Report(Optional.of("w2"), 2,
                 new Quorum(QuorumPolicy.Rule.MAJORITY, 2, 2, 2, Quorum.Verdict.YES, List.of(), ""), List.of(),
                 List.of(), List.of(), List.of(), List.of(), history,
-                Optional.of(new Recovery(Duration.ofSeconds(30), List.of())), List.of(), Optional.empty(), List.of());
+                Optional.of(new Recovery(Duration.ofSeconds(30), List.of())), List.of(), Optional.empty(), List.of(),
+                List.of());
     }
 
     private static ResourceGroup groupWithHistory(String history) {

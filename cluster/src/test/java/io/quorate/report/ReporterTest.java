@@ -67,7 +67,7 @@ class ReporterTest {
                 Optional.empty(),
                 List.of(new Report.Condition(ConditionType.Ready, ready, Reason.valueOf(reason), message),
                         new Report.Condition(ConditionType.Quorate, Report.Answer.UNKNOWN, Reason.VotesUndecided, "")),
-                Optional.of("w2"), List.of());
+                Optional.of("w2"), List.of(), List.of());
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.quorate.core.record.Machine;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.spec.Constraint;
 import io.quorate.core.spec.Declaration;
+import io.quorate.core.state.Barrier;
 import io.quorate.core.state.Heartbeat;
 import io.quorate.core.state.LivenessTiming;
 import io.quorate.core.state.NodeHealth;
@@ -49,8 +50,7 @@ final class GivenNode {
     private String fencedBoot = "";
     private String notedBoot = "";
     private final Map<String, Long> free = new LinkedHashMap<>();
-    private final List<String> barriers = new ArrayList<>();
-    private final List<String> taints = new ArrayList<>();
+    private final List<Barrier> barriers = new ArrayList<>();
     private final List<ObservedFence> fences = new ArrayList<>();
     private final List<Allocation> others = new ArrayList<>();
     private final List<String> softTaints = new ArrayList<>();
@@ -91,7 +91,7 @@ final class GivenNode {
             word(words[0], words.length > 1 ? words[1] : "");
         }
         var machine = exists ? machine() : new Machine("", "", "", "", "");
-        var room = new ObservedNode.Room(free, load, barriers, taints, softTaints,
+        var room = new ObservedNode.Room(free, load, barriers, softTaints,
                 alsoListedBy.map(Set::of).orElse(Set.of()));
         var bare = new ObservedNode(name, exists, machine, heartbeat, exists && notReady.isZero(), notReady, cordoned,
                 remediation, outOfService, room, fences, fencer, Optional.empty());
@@ -158,7 +158,7 @@ final class GivenNode {
             case "soft-taint" -> softTaints.add(rest);
             case "listed" -> alsoListedBy = Optional.of(rest.substring("by ".length()));
             case "load" -> load = Integer.parseInt(rest);
-            case "barrier" -> (rest.startsWith("taint ") ? taints : barriers).add(rest);
+            case "barrier" -> barriers.add(new Barrier(rest, "suits the pod", !rest.startsWith("taint ")));
             case "fenceable" -> fencer = rest.isEmpty() ? ObservedNode.Fencer.METHOD : ObservedNode.Fencer.PERSON;
             case "broken" -> fencer = ObservedNode.Fencer.BROKEN;
             case "noted" -> notedBoot = "boot-" + rest.substring(5);

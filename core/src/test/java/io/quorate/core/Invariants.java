@@ -50,10 +50,22 @@ final class Invariants {
         new Invariants(state, plan.report().quorum()).check(plan);
     }
 
+    /** The first advice of a stalled group is one of the commands in its message, if that has any. */
+    private static void checkAdvice(Report report) {
+        var stalled = report.condition(ConditionType.Stalled);
+        if (stalled.answer() == Report.Answer.TRUE) {
+            holds(!report.advice().isEmpty(), "stalled without advice");
+            holds(!stalled.message().contains("`kubectl")
+                    || stalled.message().contains(report.advice().getFirst().quoted()),
+                    "the first advice disagrees with the message");
+        }
+    }
+
     private void check(Plan plan) {
         holds(plan.steps().isEmpty() || !(state.recorded() instanceof Recorded.Unreadable),
                 "acts on a record that nobody understands");
         plan.steps().forEach(this::check);
+        checkAdvice(plan.report());
         var quiet = before.unsettled().isEmpty() && state.pods().stream().noneMatch(this::stranger);
         holds(!says(plan, "Suspended") || quorum.no() && quiet, "4: suspended means stopped");
         holds(!says(plan, "Exclusive") || before.unsettled().stream().allMatch(i -> before.rightful(i) || waits(i))

@@ -50,6 +50,7 @@ final class Then {
             all.put("not done", plan.refusals().stream().map(r -> r.what() + ": " + r.reason()
                     + (r.message().isEmpty() ? "" : " — " + r.message())).toList());
         }
+        put(all, "advice", report.advice().stream().map(step -> step.text() + " — " + step.command()).toList());
         if (!report.asked().isEmpty()) {
             all.put("relocations",
                     report.asked().stream().map(a -> a.relocation() + " " + a.phase() + " — " + a.message())

@@ -18,4 +18,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Failback to n202: FailbackNever — spec.failback.policy is Never."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: on the next event

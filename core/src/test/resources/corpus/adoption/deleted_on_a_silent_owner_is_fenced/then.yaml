@@ -20,4 +20,6 @@ in doubt:
   - "db-0 on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: NotGated — Nothing is started alongside db-0 on n208, which never passed the scheduling gate."
+advice:
+  - Repair n208 — kubectl describe node n208
 look again: 15s

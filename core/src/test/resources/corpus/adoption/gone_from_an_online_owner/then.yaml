@@ -4,12 +4,12 @@ active: "nowhere, epoch 0"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still be running on n208 (online). The Pod object was removed without proof that the pod stopped; its finalizer may have been removed by hand. Power off n208. Make sure that the machine is off, then run `kubectl taint node n208 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n208 --boot-id boot-1`. Once the stop is proven, the group starts on n202."
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n208 (online). The Pod object was removed without proof that the pod stopped; its finalizer may have been removed by hand. Power off n208. Make sure that the machine is off, then run `kubectl quorate confirm-stopped n208 --boot-id boot-1` or `kubectl taint node n208 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`. Once the stop is proven, the group starts on n202."
   Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
   Active: "FALSE NotGated — Nothing is started alongside db-0 on n208, which never passed the scheduling gate."
   Exclusive: "FALSE NotGated — db-0 on n208 never passed the scheduling gate. The deletion has begun, but the stop is not proven yet."
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still be running on n208 (online). The Pod object was removed without proof that the pod stopped; its finalizer may have been removed by hand. Power off n208. Make sure that the machine is off, then run `kubectl taint node n208 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n208 --boot-id boot-1`. Once the stop is proven, the group starts on n202."
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n208 (online). The Pod object was removed without proof that the pod stopped; its finalizer may have been removed by hand. Power off n208. Make sure that the machine is off, then run `kubectl quorate confirm-stopped n208 --boot-id boot-1` or `kubectl taint node n208 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`. Once the stop is proven, the group starts on n202."
   ReadyToFailOver: FALSE NotActive — The group starts next on n202.
 votes:
   n202: "counted, READY Eligible"
@@ -20,4 +20,6 @@ in doubt:
 not done:
   - "Start: NotGated — Nothing is started alongside db-0 on n208, which never passed the scheduling gate."
   - "Start of main: Waiting — The next pod waits for proof that db-0 on n208 stopped."
+advice:
+  - Only after you have verified that n208 is powered off — kubectl quorate confirm-stopped n208 --boot-id boot-1
 look again: 15s

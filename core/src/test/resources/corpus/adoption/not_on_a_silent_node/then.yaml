@@ -22,4 +22,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start: NotGated — Nothing is started alongside db-0 on n208, which never passed the scheduling gate."
+advice:
+  - Repair n208 — kubectl describe node n208
 look again: 15s

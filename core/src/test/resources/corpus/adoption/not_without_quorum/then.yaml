@@ -23,4 +23,7 @@ votes:
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n202 (no heartbeats), n214 (no heartbeats)."
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Repair n202 — kubectl describe node n202
+  - Repair n214 — kubectl describe node n214
 look again: 15s

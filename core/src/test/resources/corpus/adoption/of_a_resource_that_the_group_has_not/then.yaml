@@ -18,4 +18,6 @@ in doubt:
   - "web-0 on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: UnknownResource — web-0 on n208 belongs to resource web, which is not listed in spec.resources. Add the resource there, or delete the pod."
+advice:
+  - Add the pod's resource to spec.resources — kubectl edit rg orders-db -n shop
 look again: 15s

@@ -25,4 +25,6 @@ votes:
   n214: "counted, READY Eligible"
 in doubt:
   - "db-0 on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
+advice:
+  - Let n208 take pods again — kubectl uncordon n208
 look again: 15s

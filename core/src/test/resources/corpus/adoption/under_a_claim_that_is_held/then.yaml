@@ -25,4 +25,6 @@ in doubt:
   - "db-0 on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Failback to n202: FailbackNever — spec.failback.policy is Never."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

@@ -23,4 +23,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start on n202: Cordoned — Node n202 is cordoned: it counts toward quorum, but the group does not start there."
+advice:
+  - Let n202 take pods again — kubectl uncordon n202
 look again: 15s

@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

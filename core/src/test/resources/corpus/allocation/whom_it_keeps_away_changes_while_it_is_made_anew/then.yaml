@@ -22,4 +22,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of main: Waiting — The group is waiting for Deployment db to create its next pod."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

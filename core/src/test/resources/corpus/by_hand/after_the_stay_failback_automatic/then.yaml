@@ -21,6 +21,8 @@ votes:
   n202: "counted, READY Eligible"
   n208: "counted, ACTIVE Claimed"
   n214: "counted, READY Eligible"
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 relocations:
   - maintenance EXPIRED — The Relocation expired at 2026-11-23T11:55:00Z before the move was complete.
 look again: on the next event

@@ -17,6 +17,8 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Failback to n202: FailbackNever — spec.failback.policy is Never."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 relocations:
   - maintenance EXPIRED — The Relocation expired at 2026-11-23T11:55:00Z before the move was complete.
 look again: on the next event

@@ -17,6 +17,8 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Move (Relocation): WaitsForGroup — The group starts after group shop/ledger, which is not active and ready yet."
+advice:
+  - Correct spec.constraints — kubectl edit rg orders-db -n shop
 relocations:
   - "maintenance WAITING — The group starts after group shop/ledger, which is not active and ready yet."
 look again: 1800s

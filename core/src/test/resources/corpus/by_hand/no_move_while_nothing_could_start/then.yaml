@@ -18,6 +18,8 @@ votes:
 not done:
   - "Start: InvalidWorkload — new pods in namespace shop are not put behind the gate quorate.io/quorum. install the chart again"
   - "Move (Relocation): InvalidWorkload — new pods in namespace shop are not put behind the gate quorate.io/quorum. install the chart again"
+advice:
+  - "Make the change that the message asks for, at its source if Helm or GitOps manages it — kubectl -n shop get statefulsets,deployments,jobs,pods"
 relocations:
   - maintenance WAITING — new pods in namespace shop are not put behind the gate quorate.io/quorum. install the chart again
 look again: 15s

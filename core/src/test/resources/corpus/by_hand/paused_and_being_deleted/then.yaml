@@ -21,4 +21,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start: Deleting — The group is being deleted."
+advice:
+  - Let the group run and fail over again — kubectl quorate resume orders-db -n shop
 look again: on the next event

@@ -18,6 +18,8 @@ votes:
 not done:
   - "Start: Paused — spec.run is Paused, so nothing is started, stopped or moved."
   - "Move (Relocation): Paused — spec.run is Paused, so nothing is started, stopped or moved."
+advice:
+  - Let the group run and fail over again — kubectl quorate resume orders-db -n shop
 relocations:
   - "maintenance WAITING — spec.run is Paused, so nothing is started, stopped or moved."
 look again: 1800s

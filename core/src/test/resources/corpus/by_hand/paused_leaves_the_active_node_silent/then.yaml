@@ -19,4 +19,7 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: Paused — spec.run is Paused, so nothing is started, stopped or moved."
+advice:
+  - Let the group run and fail over again — kubectl quorate resume orders-db -n shop
+  - Repair n202 — kubectl describe node n202
 look again: on the next event

@@ -25,4 +25,6 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: Paused — spec.run is Paused, so nothing is started, stopped or moved."
+advice:
+  - Let the group run and fail over again — kubectl quorate resume orders-db -n shop
 look again: 20s

@@ -20,4 +20,7 @@ in doubt:
 not done:
   - "Start: Paused — spec.run is Paused, so nothing is started, stopped or moved."
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Let the group run and fail over again — kubectl quorate resume orders-db -n shop
+  - Repair n202 — kubectl describe node n202
 look again: on the next event

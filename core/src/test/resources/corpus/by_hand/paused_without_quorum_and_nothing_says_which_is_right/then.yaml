@@ -20,4 +20,8 @@ in doubt:
   - "db-b on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: Paused — spec.run is Paused, so nothing is started, stopped or moved."
+advice:
+  - "Stop each instance but the right one, with its name in place of NAME — kubectl -n shop delete pod NAME"
+  - Let the group run and fail over again — kubectl quorate resume orders-db -n shop
+  - Repair n214 — kubectl describe node n214
 look again: on the next event

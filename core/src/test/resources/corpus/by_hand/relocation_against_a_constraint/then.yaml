@@ -15,6 +15,8 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, IMPOSSIBLE GroupIsThere — Node n208 is excluded: the group must not share a node with shop/replica, which is active there."
   n214: "counted, READY Eligible"
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 relocations:
   - "maintenance WAITING — Node n208 is excluded: the group must not share a node with shop/replica, which is active there."
 look again: 1800s

@@ -20,6 +20,10 @@ not done:
   - "Start on n202: Relocation — Relocation maintenance keeps the group off n202 until 2026-11-23T12:30:00Z, unless you delete the Relocation."
   - "Start on n208: Cordoned — Node n208 is cordoned: it counts toward quorum, but the group does not start there."
   - "Start on n214: NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Let n208 take pods again — kubectl uncordon n208
+  - Allow n202 again — kubectl quorate move orders-db -n shop --cancel
+  - Repair n214 — kubectl describe node n214
 relocations:
   - "maintenance WAITING — No owner can take over. Relocation maintenance keeps the group off n202 until 2026-11-23T12:30:00Z, unless you delete the Relocation. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 look again: 15s

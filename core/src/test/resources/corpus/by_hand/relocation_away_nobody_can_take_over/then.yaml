@@ -17,6 +17,9 @@ votes:
   n214: "missing, IMPOSSIBLE NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 not done:
   - "Move (Relocation): NoEligibleOwner — No owner can take over. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Let n208 take pods again — kubectl uncordon n208
+  - Repair n214 — kubectl describe node n214
 relocations:
   - "maintenance WAITING — No owner can take over. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 look again: 1800s

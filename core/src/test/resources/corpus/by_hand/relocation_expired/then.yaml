@@ -15,6 +15,9 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, IMPOSSIBLE Cordoned — Node n208 is cordoned: it counts toward quorum, but the group does not start there."
   n214: "counted, READY Eligible"
+advice:
+  - Let n208 take pods again — kubectl uncordon n208
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 relocations:
   - maintenance EXPIRED — The Relocation expired at 2026-11-23T11:55:00Z before the move was complete.
 look again: on the next event

@@ -15,6 +15,9 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, IMPOSSIBLE Avoided — Node n208 is avoided until 2026-11-23T12:10:00Z (3 failures of main)."
   n214: "counted, READY Eligible"
+advice:
+  - "Once the cause of the failures is fixed, try n208 again — kubectl quorate move orders-db -n shop --to n208"
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 relocations:
   - maintenance WAITING — Node n208 is avoided until 2026-11-23T12:10:00Z (3 failures of main).
 look again: 600s

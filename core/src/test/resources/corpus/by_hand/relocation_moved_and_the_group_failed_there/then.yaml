@@ -15,6 +15,8 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 relocations:
   - "maintenance WAITING — The group failed on n208 and is not moved there again. Fix the cause, delete this Relocation, and create a new one."
 look again: 18000s

@@ -21,6 +21,8 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, IMPOSSIBLE FailoverNever — Node n214 is excluded: the failover policy is Never, so the group waits for n202."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 relocations:
   - maintenance WAITING — The group is moving.
 look again: 1800s

@@ -15,6 +15,8 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 relocations:
   - "maintenance REFUSED — Node n999 is not an owner of the group. The owners are n202, n208, n214."
 look again: on the next event

@@ -17,6 +17,8 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Failback to n202: Relocation — A Relocation currently determines where the group runs."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 relocations:
   - maintenance STAYING — The group has moved. The Relocation stays in effect until 2026-11-23T12:30:00Z.
 look again: 1800s

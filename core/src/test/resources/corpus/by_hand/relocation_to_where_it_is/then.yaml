@@ -15,6 +15,8 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 relocations:
   - maintenance STAYING — The group has moved. The Relocation stays in effect until 2026-11-23T12:30:00Z.
 look again: 1800s

@@ -15,6 +15,9 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, DELAYED NoRoom — Node n208 has too little memory: the group requests 4, and the node has 1 free."
   n214: "counted, READY Eligible"
+advice:
+  - Free capacity on n208 — kubectl describe node n208
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 relocations:
   - "maintenance WAITING — Node n208 has too little memory: the group requests 4, and the node has 1 free."
 look again: 60s

@@ -21,6 +21,8 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 relocations:
   - maintenance WAITING — The group is moving.
   - "second REFUSED — The older Relocation maintenance is still in effect. Delete it, and create this one again."

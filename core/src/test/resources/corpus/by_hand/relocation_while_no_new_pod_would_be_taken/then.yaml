@@ -17,6 +17,8 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Move (Relocation): PodRefused — The API server would reject the replacement pod: failed calling webhook t08.example.com"
+advice:
+  - "Correct the pod template, or the rule or quota that rejects it — kubectl -n shop events --types=Warning"
 relocations:
   - "maintenance WAITING — The API server would reject the replacement pod: failed calling webhook t08.example.com"
 look again: 15s

@@ -18,6 +18,9 @@ votes:
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no heartbeats)."
   - "Move (Relocation): Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no heartbeats)."
+advice:
+  - Repair n208 — kubectl describe node n208
+  - Repair n214 — kubectl describe node n214
 relocations:
   - "maintenance WAITING — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no heartbeats)."
 look again: 15s

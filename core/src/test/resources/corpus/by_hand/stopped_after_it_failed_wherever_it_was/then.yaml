@@ -16,4 +16,6 @@ votes:
   n208: "counted, READY Eligible"
 not done:
   - "Start: Stopped — spec.run is Stopped. Set it to Always to start the group."
+advice:
+  - Let the group run and fail over again — kubectl quorate resume orders-db -n shop
 look again: on the next event

@@ -19,4 +19,6 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: Stopped — spec.run is Stopped. There is no proof yet that db-0 stopped."
+advice:
+  - Let the group run and fail over again — kubectl quorate resume orders-db -n shop
 look again: 20s

@@ -23,4 +23,6 @@ in doubt:
 not done:
   - "Start: Stopped — spec.run is Stopped. There is no proof yet that db-0, exporter-0 stopped."
   - "Stop of db: Waiting — db-0 keeps running until the resources that depend on it have stopped."
+advice:
+  - Let the group run and fail over again — kubectl quorate resume orders-db -n shop
 look again: on the next event

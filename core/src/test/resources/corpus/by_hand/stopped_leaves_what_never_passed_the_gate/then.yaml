@@ -19,4 +19,6 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: Stopped — spec.run is Stopped. db-0 never passed the scheduling gate, and Quorate does not stop such a pod. Delete it to stop it."
+advice:
+  - Let the group run and fail over again — kubectl quorate resume orders-db -n shop
 look again: on the next event

@@ -18,4 +18,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start: Stopped — spec.run is Stopped. There is no proof yet that db-0 stopped."
+advice:
+  - Let the group run and fail over again — kubectl quorate resume orders-db -n shop
 look again: on the next event

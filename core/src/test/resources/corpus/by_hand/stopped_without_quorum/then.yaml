@@ -23,4 +23,8 @@ votes:
   n214: "missing, IMPOSSIBLE NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 not done:
   - "Start: Stopped — spec.run is Stopped. There is no proof yet that db-0 stopped."
+advice:
+  - Let the group run and fail over again — kubectl quorate resume orders-db -n shop
+  - Repair n208 — kubectl describe node n208
+  - Repair n214 — kubectl describe node n214
 look again: on the next event

@@ -20,4 +20,8 @@ not done:
   - "Start on n208: Cordoned — Node n208 is cordoned: it counts toward quorum, but the group does not start there."
   - "Start on n214: Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
   - "Failover from n299: NoEligibleOwner — Node n299 is no longer in spec.nodes, but the group stays there until it can start elsewhere. Make an owner available, or add the node to spec.nodes again. No owner can take over. Node n202 is cordoned: it counts toward quorum, but the group does not start there. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+advice:
+  - Let n202 take pods again — kubectl uncordon n202
+  - Let n208 take pods again — kubectl uncordon n208
+  - Let n214 take pods again — kubectl uncordon n214
 look again: on the next event

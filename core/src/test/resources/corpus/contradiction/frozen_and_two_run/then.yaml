@@ -20,4 +20,8 @@ in doubt:
   - "db-b on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: Contradiction — Several instances may be running, and Quorate cannot tell which one is right."
+advice:
+  - "Stop each instance but the right one, with its name in place of NAME — kubectl -n shop delete pod NAME"
+  - Repair n208 — kubectl describe node n208
+  - Repair n214 — kubectl describe node n214
 look again: 15s

@@ -20,4 +20,6 @@ in doubt:
 not done:
   - "Start: EvidenceMissing — There is no proof yet that db-0 stopped."
   - "Start of main: Waiting — The next pod waits for proof that db-0 stopped."
+advice:
+  - "Only after you have verified that db-0 runs on no machine, remove its entry from the group's record — kubectl -n shop edit configmap quorate-group-orders-db"
 look again: 15s

@@ -20,4 +20,7 @@ in doubt:
   - "db-b on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: Contradiction — Several instances may be running, and Quorate cannot tell which one is right."
+advice:
+  - "Stop each instance but the right one, with its name in place of NAME — kubectl -n shop delete pod NAME"
+  - Scale the workload down to one replica — kubectl -n shop edit Deployment db
 look again: 15s

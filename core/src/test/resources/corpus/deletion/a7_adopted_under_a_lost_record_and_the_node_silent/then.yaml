@@ -28,4 +28,7 @@ in doubt:
 not done:
   - "Start: Deleting — The group is being deleted."
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Give up db-0 — kubectl -n shop delete pod db-0 --wait=false
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -18,4 +18,6 @@ votes:
 not done:
   - "Start: Deleting — The group is being deleted."
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

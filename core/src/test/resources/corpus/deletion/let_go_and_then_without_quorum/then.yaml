@@ -22,4 +22,7 @@ votes:
   n214: "missing, IMPOSSIBLE NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 not done:
   - "Start: Deleting — The group is being deleted."
+advice:
+  - Repair n208 — kubectl describe node n208
+  - Repair n214 — kubectl describe node n214
 look again: 15s

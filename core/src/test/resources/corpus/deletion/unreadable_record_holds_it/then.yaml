@@ -16,4 +16,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start: RecordUnreadable — schema 2, this operator knows 1"
+advice:
+  - Restore the record that the message names — kubectl get configmaps -A -l quorate.io/record
 look again: 15s

@@ -20,4 +20,6 @@ in doubt:
 not done:
   - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
   - "Start on n202: NodeMissing — Node n202 does not exist."
+advice:
+  - Replace n202 with a node that exists — kubectl edit rg orders-db -n shop
 look again: 10s

@@ -19,4 +19,6 @@ in doubt:
   - "db-a on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start of main: Waiting — The next pod waits for proof that db-a on n202 stopped."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

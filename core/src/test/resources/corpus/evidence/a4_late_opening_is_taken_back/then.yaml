@@ -19,4 +19,6 @@ votes:
 not done:
   - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
   - "Start on n202: Cordoned — Node n202 is cordoned: it counts toward quorum, but the group does not start there."
+advice:
+  - Let n202 take pods again — kubectl uncordon n202
 look again: 15s

@@ -23,4 +23,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of main: NodeSilent — The group has claimed n202 but cannot start a pod there. Node n202 sends no heartbeats (Lease renewals)."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

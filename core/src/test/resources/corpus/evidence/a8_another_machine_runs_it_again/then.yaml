@@ -17,4 +17,8 @@ votes:
   n214: "counted, READY Eligible"
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
+advice:
+  - Give up db-0 — kubectl -n shop delete pod db-0 --wait=false
+  - Only after you have verified that the earlier machine named n202 is powered off — kubectl quorate confirm-stopped n202 --boot-id boot-1
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

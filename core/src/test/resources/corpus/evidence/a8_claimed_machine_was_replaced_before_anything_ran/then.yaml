@@ -21,4 +21,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of main: MachineReplaced — The group has claimed n202 but cannot start a pod there. A different machine has taken the name n202 since the node was claimed."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

@@ -26,4 +26,7 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start of exporter: MachineReplaced — The group has claimed n202 but cannot start a pod there. A different machine has taken the name n202 since the node was claimed."
+advice:
+  - Only after you have verified that the earlier machine named n202 is powered off — kubectl quorate confirm-stopped n202 --boot-id boot-1
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

@@ -19,4 +19,7 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Failover from n202: EvidenceMissing — The out-of-service taint is ignored because n202 renewed its Lease while it was tainted. Power off the machine, remove the taint, and set it again."
+advice:
+  - "Power off n202 and remove the taint, so that you can set it again — kubectl taint node n202 node.kubernetes.io/out-of-service-"
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -24,4 +24,6 @@ votes:
   n214: "counted, READY Eligible"
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, Attested"
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

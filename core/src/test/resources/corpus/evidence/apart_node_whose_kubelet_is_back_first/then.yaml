@@ -19,4 +19,7 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, Attested"
 not done:
   - "Failover from n202: EvidenceMissing — Power off n202. Make sure that the machine is off, then run `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
+advice:
+  - Only after you have verified that n202 is powered off — kubectl quorate confirm-stopped n202 --boot-id boot-1
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -20,4 +20,6 @@ in doubt:
 not done:
   - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
   - "Start on n202: Fenced — Node n202 has a fence for its current boot (fence-n202). It becomes eligible again after a reboot."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

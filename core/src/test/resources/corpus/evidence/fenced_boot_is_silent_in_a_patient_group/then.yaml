@@ -26,4 +26,6 @@ in doubt:
 not done:
   - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
   - "Start on n202: NotReady — Node n202 is not Ready, but its grace period has not expired yet. Its boot ID is boot-1."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

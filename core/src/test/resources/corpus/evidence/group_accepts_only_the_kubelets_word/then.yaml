@@ -19,4 +19,7 @@ in doubt:
   - "db-0 on n202, settled by StopProof"
 not done:
   - "Failover from n202: EvidenceMissing — The group accepts no manual confirmation. Bring n202 back, or add OutOfService or Attested to spec.fencing.evidence."
+advice:
+  - Bring n202 back — kubectl describe node n202
+  - Repair n202 — kubectl describe node n202
 look again: 15s

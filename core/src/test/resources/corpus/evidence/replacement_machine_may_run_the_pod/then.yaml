@@ -19,4 +19,6 @@ in doubt:
   - "db-0 on n202, settled by StopProof, Attested, NodeDeleted"
 not done:
   - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
+advice:
+  - Only after you have verified that the earlier machine named n202 is powered off — kubectl quorate confirm-stopped n202 --boot-id boot-1
 look again: 15s

@@ -17,4 +17,6 @@ votes:
 not done:
   - "Start of main: Waiting — The group is waiting for StatefulSet db to create its next pod."
   - "Failback to n1: FailbackNever — spec.failback.policy is Never."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

@@ -23,4 +23,7 @@ votes:
   n214: "counted, IMPOSSIBLE Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 not done:
   - "Start of main: Waiting — The group is waiting for StatefulSet db to create its next pod."
+advice:
+  - Let n208 take pods again — kubectl uncordon n208
+  - Let n214 take pods again — kubectl uncordon n214
 look again: 15s

@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Failback to n202: FailedThere — The group failed on n202 and left it at 2026-11-23T11:50:00Z. While another owner is available, it does not try n202 again before 2026-11-23T13:50:00Z."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 6600s

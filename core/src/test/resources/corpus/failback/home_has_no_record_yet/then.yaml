@@ -21,4 +21,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Failback to n202: NotUp — Node n202 is not recorded as up yet."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: on the next event

@@ -17,4 +17,7 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start on n202: Avoided — Node n202 is avoided until 2026-11-23T12:20:00Z (3 failures of main)."
+advice:
+  - "Once the cause of the failures is fixed, try n202 again — kubectl quorate move orders-db -n shop --to n202"
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 1200s

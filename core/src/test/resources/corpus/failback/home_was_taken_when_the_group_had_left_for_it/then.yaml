@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Failback to n202: PlaceTaken — During the last failback, n202 was no longer available. The next attempt is at 2026-11-23T12:59:00Z or later."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 3540s

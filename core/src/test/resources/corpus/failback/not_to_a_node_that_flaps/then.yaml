@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Failback to n202: Flapping — Node n202 has failed 3 times since 2026-11-23T11:20:00Z, so other owners are preferred until 2026-11-23T12:03:00Z."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 180s

@@ -19,4 +19,6 @@ in doubt:
   - "db-0 on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Failback to n202: UnderWay — The group waits until db-0 has stopped."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

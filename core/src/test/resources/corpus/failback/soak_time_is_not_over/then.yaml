@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Failback to n202: Soaking — Node n202 must stay up until 2026-11-23T12:05:00Z first."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 300s

@@ -17,4 +17,7 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start on n202: NoRoom — Node n202 has too little cpu: the group requests 3, and the node has 1 free."
+advice:
+  - Free capacity on n202 — kubectl describe node n202
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 60s

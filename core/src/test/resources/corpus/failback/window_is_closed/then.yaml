@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Failback to n202: WindowClosed — The group waits for the failback window, which opens at 2026-11-23T14:00:00Z."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 7200s

@@ -17,4 +17,7 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Failback to n202: WindowUnknown — spec.failback.window.schedule \"at night\" is no cron schedule: write five fields like 0 2 * * 6"
+advice:
+  - Correct spec.failback.window — kubectl edit rg orders-db -n shop
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

@@ -19,4 +19,6 @@ not done:
   - "Start: Settling — The group waits for a first heartbeat from owners earlier in its list: n208."
   - "Start on n202: Cordoned — Node n202 is cordoned: it counts toward quorum, but the group does not start there."
   - "Start on n208: Unproven — Node n208 has not sent a heartbeat (Lease renewal) since the operator began watching. Its boot ID is boot-1."
+advice:
+  - Let n202 take pods again — kubectl uncordon n202
 look again: 15s

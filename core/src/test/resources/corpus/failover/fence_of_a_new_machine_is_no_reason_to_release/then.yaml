@@ -19,4 +19,8 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Failover from n202: EvidenceMissing — A different machine now has the name n202 and cannot report on the old one. Make sure that the machine with system UUID system-n202 is powered off, then run `kubectl -n shop delete pod db-0 --wait=false` and `kubectl quorate confirm-stopped n202 --boot-id boot-1`."
+advice:
+  - Give up db-0 — kubectl -n shop delete pod db-0 --wait=false
+  - Only after you have verified that the earlier machine named n202 is powered off — kubectl quorate confirm-stopped n202 --boot-id boot-1
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -24,4 +24,6 @@ votes:
 not done:
   - "Start on n208: Flapping — Node n208 has failed 5 times since 2026-11-23T10:50:00Z, so other owners are preferred until 2026-11-23T12:05:00Z."
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -24,4 +24,6 @@ votes:
 not done:
   - "Start on n208: Flapping — Node n208 has failed 3 times since 2026-11-23T11:20:00Z, so other owners are preferred until 2026-11-23T12:04:00Z."
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -27,4 +27,7 @@ votes:
   n214: "counted, IMPOSSIBLE Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 not done:
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Let n214 take pods again — kubectl uncordon n214
+  - Repair n202 — kubectl describe node n202
 look again: 15s

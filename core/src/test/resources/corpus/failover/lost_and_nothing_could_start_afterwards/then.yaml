@@ -20,4 +20,7 @@ in doubt:
 not done:
   - "Start: InvalidWorkload — StatefulSet db has 2 replicas. set 1"
   - "Failover from n202: InvalidWorkload — StatefulSet db has 2 replicas. set 1"
+advice:
+  - "Make the change that the message asks for, at its source if Helm or GitOps manages it — kubectl -n shop get statefulsets,deployments,jobs,pods"
+  - Repair n202 — kubectl describe node n202
 look again: 15s

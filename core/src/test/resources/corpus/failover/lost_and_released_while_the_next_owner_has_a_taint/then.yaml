@@ -23,4 +23,8 @@ not done:
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   - "Start on n208: NotSchedulable — The group's pods cannot be scheduled on n208 (taint storage=resync:NoSchedule is not tolerated)."
   - "Start on n214: Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+advice:
+  - Let n214 take pods again — kubectl uncordon n214
+  - "Make sure that n208 suits the pod, or add such a node to spec.nodes — kubectl describe node n208"
+  - Repair n202 — kubectl describe node n202
 look again: 15s

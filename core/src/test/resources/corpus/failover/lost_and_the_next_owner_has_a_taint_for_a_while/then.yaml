@@ -23,4 +23,8 @@ votes:
   n214: "counted, IMPOSSIBLE Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
+advice:
+  - Let n214 take pods again — kubectl uncordon n214
+  - "Make sure that n208 suits the pod, or add such a node to spec.nodes — kubectl describe node n208"
+  - Repair n202 — kubectl describe node n202
 look again: 15s

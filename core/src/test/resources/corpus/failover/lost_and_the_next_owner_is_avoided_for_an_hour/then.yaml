@@ -19,4 +19,8 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Failover from n202: NoEligibleOwner — No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 is avoided until 2026-11-23T13:00:00Z (3 failures of main). Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+advice:
+  - Let n214 take pods again — kubectl uncordon n214
+  - "Once the cause of the failures is fixed, try n208 again — kubectl quorate move orders-db -n shop --to n208"
+  - Repair n202 — kubectl describe node n202
 look again: 15s

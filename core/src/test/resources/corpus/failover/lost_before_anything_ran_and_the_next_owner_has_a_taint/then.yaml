@@ -18,4 +18,8 @@ votes:
 not done:
   - "Start of main: NodeSilent — The group has claimed n202 but cannot start a pod there. Node n202 sends no heartbeats (Lease renewals)."
   - "Failover from n202: NoEligibleOwner — No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. The group's pods cannot be scheduled on n208 (taint a=b:NoSchedule is not tolerated). Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+advice:
+  - Let n214 take pods again — kubectl uncordon n214
+  - "Make sure that n208 suits the pod, or add such a node to spec.nodes — kubectl describe node n208"
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -19,4 +19,6 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Failover from n202: NoEligibleOwner — No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 is excluded: the group must run on the same node as shop/cache, which is on n202. Node n214 is excluded: the group must run on the same node as shop/cache, which is on n202."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -25,4 +25,6 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start of exporter: NothingToRun — Deployment exporter: spec.replicas is 0; set 1 to run it"
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -19,4 +19,6 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Failover from n202: NoController — No controller would recreate the pod. Run it under a StatefulSet, Deployment or Job."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -19,4 +19,8 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Failover from n202: NoController — No controller would recreate the pod. Run it under a StatefulSet, Deployment or Job."
+advice:
+  - Let n214 take pods again — kubectl uncordon n214
+  - "Make sure that n208 suits the pod, or add such a node to spec.nodes — kubectl describe node n208"
+  - Repair n202 — kubectl describe node n202
 look again: 15s

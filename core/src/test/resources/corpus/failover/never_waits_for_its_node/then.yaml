@@ -18,4 +18,6 @@ votes:
 not done:
   - "Start of main: NodeSilent — The group has claimed n202 but cannot start a pod there. Node n202 sends no heartbeats (Lease renewals)."
   - "Failover from n202: NoEligibleOwner — No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 is excluded: the failover policy is Never, so the group waits for n202. Node n214 is excluded: the failover policy is Never, so the group waits for n202."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

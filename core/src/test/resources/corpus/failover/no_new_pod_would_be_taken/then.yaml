@@ -15,4 +15,6 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
+advice:
+  - "Correct the pod template, or the rule or quota that rejects it — kubectl -n shop events --types=Warning"
 look again: 15s

@@ -17,4 +17,6 @@ votes:
   n214: "counted, IMPOSSIBLE Remediation — Node n214 is about to be rebooted or powered off by SelfNodeRemediation medik8s/n214-x7k2p. It becomes eligible again once that object is deleted."
 not done:
   - "Move (Remediation): NoEligibleOwner — No owner can take over. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is about to be rebooted or powered off by SelfNodeRemediation medik8s/n214-x7k2p. It becomes eligible again once that object is deleted."
+advice:
+  - Let n208 take pods again — kubectl uncordon n208
 look again: 15s

@@ -21,4 +21,6 @@ votes:
   n202: "counted, ACTIVE Remediation — Node n202 is about to be rebooted or powered off by SelfNodeRemediation medik8s/n202-x7k2p. It becomes eligible again once that object is deleted."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
+advice:
+  - "Correct the pod template, or the rule or quota that rejects it — kubectl -n shop events --types=Warning"
 look again: 15s

@@ -23,4 +23,6 @@ votes:
   n214: "counted, READY Eligible"
 in doubt:
   - "db-0 on n202, settled by StopProof, NodeDeleted"
+advice:
+  - Replace n202 with a node that exists — kubectl edit rg orders-db -n shop
 look again: 15s

@@ -21,4 +21,7 @@ votes:
   n202: "missing, IMPOSSIBLE NotReady — Node n202 is not Ready. Its boot ID is boot-1."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
+advice:
+  - "Find out why db-0 is not ready, and fix the cause — kubectl describe pod db-0 -n shop"
+  - Repair n202 — kubectl describe node n202
 look again: 15s

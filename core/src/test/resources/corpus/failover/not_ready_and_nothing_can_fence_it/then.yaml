@@ -17,4 +17,7 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Failover from n202: EvidenceMissing — Node n202 is not Ready and cannot be fenced. Check its kubelet, or power off n202."
+advice:
+  - "Find out why db-0 is not ready, and fix the cause — kubectl describe pod db-0 -n shop"
+  - Repair n202 — kubectl describe node n202
 look again: 15s

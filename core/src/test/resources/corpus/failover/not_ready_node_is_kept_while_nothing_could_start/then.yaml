@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Failover from n202: WaitsForGroup — The group starts after group shop/ledger, which does not exist. Create that group, or remove the constraint."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

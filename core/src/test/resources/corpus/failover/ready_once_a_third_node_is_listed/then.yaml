@@ -14,4 +14,6 @@ conditions:
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: on the next event

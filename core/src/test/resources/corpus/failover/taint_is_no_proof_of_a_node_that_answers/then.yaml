@@ -20,4 +20,7 @@ in doubt:
 not done:
   - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
   - "Start on n202: OutOfService — Node n202 has the taint node.kubernetes.io/out-of-service. Remove the taint once the node is healthy again."
+advice:
+  - "Repair the kubelet and the volumes of n202, or power it off — kubectl describe node n202"
+  - "Repair n202, then remove its out-of-service taint — kubectl describe node n202"
 look again: 15s

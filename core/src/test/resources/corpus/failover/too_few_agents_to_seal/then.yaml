@@ -15,4 +15,7 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, DELAYED NoAgent — The agent on n214 does not report to the operator. Check the pods of the DaemonSet quorate-agent."
+advice:
+  - Repair the agent on n214 — kubectl get pods -A -l app.kubernetes.io/name=quorate --field-selector spec.nodeName=n214
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: on the next event

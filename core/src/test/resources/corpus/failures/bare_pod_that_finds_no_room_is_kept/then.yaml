@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Move (Unschedulable): NoController — No controller would recreate the pod. Run it under a StatefulSet, Deployment or Job."
+advice:
+  - "Find out why db-0 is not ready, and fix the cause — kubectl describe pod db-0 -n shop"
 look again: 15s

@@ -26,4 +26,7 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start: UnknownResource — exporter-0 on n202 belongs to resource exporter, which is not listed in spec.resources. Add the resource there, or delete the pod."
+advice:
+  - "Find out why db-0 is not ready, and fix the cause — kubectl describe pod db-0 -n shop"
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

@@ -18,4 +18,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of backup: Cordoned — The group has claimed n202 but cannot start a pod there. Node n202 is cordoned: it counts toward quorum, but the group does not start there."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

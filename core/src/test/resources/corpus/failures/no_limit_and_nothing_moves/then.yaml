@@ -17,4 +17,7 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Move (ApplicationFailures): NoLimit — spec.failover.applicationFailures sets no limit on failures."
+advice:
+  - "Find out why db-0 is not ready, and fix the cause — kubectl describe pod db-0 -n shop"
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

@@ -17,4 +17,8 @@ votes:
   n214: "counted, IMPOSSIBLE Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
 not done:
   - "Move (ApplicationFailures): NoEligibleOwner — No owner can take over. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+advice:
+  - "Find out why db-0 is not ready, and fix the cause — kubectl describe pod db-0 -n shop"
+  - Let n208 take pods again — kubectl uncordon n208
+  - Let n214 take pods again — kubectl uncordon n214
 look again: 15s

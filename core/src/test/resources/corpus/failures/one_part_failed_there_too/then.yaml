@@ -17,4 +17,7 @@ votes:
   n208: "counted, READY Eligible"
 not done:
   - "Move (StartTimeout): FailedThere — The group failed on n208 and left it at 2026-11-23T11:49:00Z. While another owner is available, it does not try n208 again before 2026-11-23T12:49:00Z."
+advice:
+  - "Find out why exporter-0 is not ready, and fix the cause — kubectl describe pod exporter-0 -n shop"
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

@@ -23,4 +23,8 @@ not done:
   - "Start on n202: Fenced — Node n202 has a fence for its current boot (boot-1). It becomes eligible again after a reboot."
   - "Start on n208: NodeSilent — Node n208 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   - "Start on n214: NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Repair n208 — kubectl describe node n208
+  - Repair n214 — kubectl describe node n214
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -21,4 +21,7 @@ in doubt:
 not done:
   - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
   - "Start on n202: Fenced — Node n202 has a fence for its current boot (boot-1). It becomes eligible again after a reboot."
+advice:
+  - "Repair the kubelet and the volumes of n202, or power it off — kubectl describe node n202"
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -25,4 +25,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start on n202: Fenced — Node n202 has a fence for its current boot (fence-n202). It becomes eligible again after a reboot."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -19,4 +19,6 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start of main: Waiting — The next pod waits for proof that db-0 on n202 stopped."
+advice:
+  - Add the field manager of the pod's status to the chart value operator.kubeletManagers — kubectl -n shop get pod db-0 -o yaml --show-managed-fields
 look again: 15s

@@ -24,4 +24,7 @@ votes:
 not done:
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   - "Start on n208: OutOfService — Node n208 was fenced and has the taint node.kubernetes.io/out-of-service. Quorate removes the taint once the node has rebooted and its volumes are detached."
+advice:
+  - "Repair n208, then remove its out-of-service taint — kubectl describe node n208"
+  - Repair n202 — kubectl describe node n202
 look again: 15s

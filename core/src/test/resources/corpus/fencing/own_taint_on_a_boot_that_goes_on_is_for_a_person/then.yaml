@@ -19,4 +19,8 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Failover from n202: NoEligibleOwner — No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 was fenced and has the taint node.kubernetes.io/out-of-service. It still sends heartbeats from the boot that was fenced. Make sure that the machine was powered off, then run `kubectl taint node n208 node.kubernetes.io/out-of-service-`. The group's pods cannot be scheduled on n214 (no such volume)."
+advice:
+  - "Only after you have verified that n208 was powered off, remove its taint — kubectl taint node n208 node.kubernetes.io/out-of-service-"
+  - "Make sure that n214 suits the pod, or add such a node to spec.nodes — kubectl describe node n214"
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -19,4 +19,6 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested, SelfFenced"
 not done:
   - "Failover from n202: Settling — The instance keeps running until heartbeats of the other owners show that only n202 has failed. No action is needed."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 1s

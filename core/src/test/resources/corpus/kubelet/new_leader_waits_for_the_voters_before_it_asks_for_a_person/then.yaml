@@ -19,4 +19,6 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested, SelfFenced"
 not done:
   - "Failover from n202: Settling — The operator has a new leader, which waits for the agents of the other nodes to connect. No action is needed."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -22,4 +22,6 @@ votes:
   n202: "missing, IMPOSSIBLE NotReady — Node n202 is not Ready. Its boot ID is boot-1."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -15,4 +15,6 @@ votes:
   n202: "missing, IMPOSSIBLE NotReady — Node n202 is not Ready, but its grace period has not expired yet. Its boot ID is boot-1."
   n208: "counted, READY Eligible"
   n214: "counted, READY Eligible"
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

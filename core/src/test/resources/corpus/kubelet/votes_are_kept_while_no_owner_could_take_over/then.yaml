@@ -19,4 +19,8 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested, SelfFenced"
 not done:
   - "Failover from n202: NoEligibleOwner — No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+advice:
+  - Let n208 take pods again — kubectl uncordon n208
+  - Let n214 take pods again — kubectl uncordon n214
+  - Repair n202 — kubectl describe node n202
 look again: 15s

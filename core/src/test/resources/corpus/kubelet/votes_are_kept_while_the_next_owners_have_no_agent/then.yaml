@@ -19,4 +19,8 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested, SelfFenced"
 not done:
   - "Failover from n202: NoEligibleOwner — No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. The agent on n208 does not report to the operator. Check the pods of the DaemonSet quorate-agent. The agent on n214 does not report to the operator. Check the pods of the DaemonSet quorate-agent."
+advice:
+  - Repair the agent on n208 — kubectl get pods -A -l app.kubernetes.io/name=quorate --field-selector spec.nodeName=n208
+  - Repair the agent on n214 — kubectl get pods -A -l app.kubernetes.io/name=quorate --field-selector spec.nodeName=n214
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -24,4 +24,7 @@ not done:
   - "Start of main: OwnerRemoved — The group has claimed n202 but cannot start a pod there. Node n202 is no longer in spec.nodes."
   - "Start on n208: Cordoned — Node n208 is cordoned: it counts toward quorum, but the group does not start there."
   - "Start on n214: Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+advice:
+  - Let n208 take pods again — kubectl uncordon n208
+  - Let n214 take pods again — kubectl uncordon n214
 look again: 15s

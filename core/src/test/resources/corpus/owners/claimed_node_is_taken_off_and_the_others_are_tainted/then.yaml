@@ -24,4 +24,7 @@ not done:
   - "Start of main: OwnerRemoved — The group has claimed n202 but cannot start a pod there. Node n202 is no longer in spec.nodes."
   - "Start on n208: NotSchedulable — The group's pods cannot be scheduled on n208 (taint a=b:NoSchedule is not tolerated)."
   - "Start on n214: NotSchedulable — The group's pods cannot be scheduled on n214 (taint a=b:NoSchedule is not tolerated)."
+advice:
+  - "Make sure that n208 suits the pod, or add such a node to spec.nodes — kubectl describe node n208"
+  - "Make sure that n214 suits the pod, or add such a node to spec.nodes — kubectl describe node n214"
 look again: 15s

@@ -21,4 +21,7 @@ votes:
   n214: "missing, IMPOSSIBLE NodeMissing — Node n214 does not exist."
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n208 (no Node object), n214 (no Node object)."
+advice:
+  - Replace n208 with a node that exists — kubectl edit rg orders-db -n shop
+  - Replace n214 with a node that exists — kubectl edit rg orders-db -n shop
 look again: 15s

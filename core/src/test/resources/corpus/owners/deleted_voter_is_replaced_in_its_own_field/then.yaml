@@ -17,4 +17,8 @@ votes:
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n202 (no Node object), n214 (no Node object)."
   - "Start on n202: NodeMissing — Node n202 does not exist."
+advice:
+  - "Replace the deleted nodes, with a node name in place of each NODE — kubectl -n shop patch rg orders-db --type=merge -p '{\"spec\":{\"nodes\":[\"NODE\",\"n208\"],\"quorum\":{\"voters\":[\"NODE\"]}}}'"
+  - Replace n202 with a node that exists — kubectl edit rg orders-db -n shop
+  - Replace n214 with a node that exists — kubectl edit rg orders-db -n shop
 look again: 15s

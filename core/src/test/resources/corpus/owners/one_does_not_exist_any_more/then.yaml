@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start on n202: NodeMissing — Node n202 does not exist."
+advice:
+  - Replace n202 with a node that exists — kubectl edit rg orders-db -n shop
 look again: on the next event

@@ -19,4 +19,7 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Change of owners: OwnersPending — The change to spec.nodes is not applied yet because the group would lose quorum. The new list has 0 of 3 owners online and needs 2. Missing: n202 (no heartbeats), n302 (no Node object), n308 (no Node object). Bring these nodes online, or correct spec.nodes."
+advice:
+  - "Correct spec.nodes, or bring its nodes online — kubectl edit rg orders-db -n shop"
+  - Repair n202 — kubectl describe node n202
 look again: 15s

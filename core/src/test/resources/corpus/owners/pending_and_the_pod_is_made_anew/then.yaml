@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Change of owners: OwnersPending — The change to spec.nodes is not applied yet because the group would lose quorum. The new list has 1 of 3 owners online and needs 2. Missing: n302 (no Node object), n308 (no Node object). Bring these nodes online, or correct spec.nodes."
+advice:
+  - "Correct spec.nodes, or bring its nodes online — kubectl edit rg orders-db -n shop"
 look again: 15s

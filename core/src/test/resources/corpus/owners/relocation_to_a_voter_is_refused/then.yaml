@@ -15,6 +15,8 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, IMPOSSIBLE VotesOnly — Node n214 is in spec.quorum.voters, so it never runs the group."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 relocations:
   - "maintenance REFUSED — Node n214 is in spec.quorum.voters, so it never runs the group. Name one of n202, n208."
 look again: on the next event

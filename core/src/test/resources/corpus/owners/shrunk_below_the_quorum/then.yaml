@@ -17,4 +17,7 @@ votes:
   n214: "missing, IMPOSSIBLE NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 not done:
   - "Change of owners: OwnersPending — The change to spec.nodes is not applied yet because the group would lose quorum. The new list has 1 of 2 owners online and needs 2. Missing: n214 (no heartbeats). Bring these nodes online, or correct spec.nodes."
+advice:
+  - Repair n214 — kubectl describe node n214
+  - "Correct spec.nodes, or bring its nodes online — kubectl edit rg orders-db -n shop"
 look again: on the next event

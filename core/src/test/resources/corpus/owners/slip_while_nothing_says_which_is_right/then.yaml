@@ -20,4 +20,6 @@ in doubt:
   - "db-b on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Change of owners: OwnersPending — The change to spec.nodes is not applied yet because the group would lose quorum. The new list has 0 of 3 owners online and needs 2. Missing: n302 (no Node object), n308 (no Node object), n314 (no Node object). Bring these nodes online, or correct spec.nodes."
+advice:
+  - "Stop each instance but the right one, with its name in place of NAME — kubectl -n shop delete pod NAME"
 look again: 15s

@@ -17,4 +17,6 @@ votes:
   n220: "counted, READY Eligible"
 not done:
   - "Failover from n202: WaitsForGroup — Node n202 is no longer in spec.nodes, but the group stays there until it can start elsewhere. Make an owner available, or add the node to spec.nodes again. The group starts after group shop/ledger, which does not exist. Create that group, or remove the constraint."
+advice:
+  - Correct spec.constraints — kubectl edit rg orders-db -n shop
 look again: on the next event

@@ -18,4 +18,7 @@ not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n202 (no Node object), n208 (no Node object)."
   - "Start on n202: NodeMissing — Node n202 does not exist."
   - "Start on n208: NodeMissing — Node n208 does not exist."
+advice:
+  - Replace n202 with a node that exists — kubectl edit rg orders-db -n shop
+  - Replace n208 with a node that exists — kubectl edit rg orders-db -n shop
 look again: 15s

@@ -17,4 +17,6 @@ votes:
   n214: "missing, IMPOSSIBLE Unproven — Node n214 has not sent a heartbeat (Lease renewal) since the operator began watching. Its boot ID is boot-1."
 not done:
   - "Change of owners: OwnersPending — The change to spec.nodes is not applied yet because the group would lose quorum. The new list has 0 of 3 owners online and needs 2. Missing: n202 (no heartbeat seen yet), n302 (no Node object), n308 (no Node object). Bring these nodes online, or correct spec.nodes."
+advice:
+  - "Correct spec.nodes, or bring its nodes online — kubectl edit rg orders-db -n shop"
 look again: 17s

@@ -20,4 +20,7 @@ not done:
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   - "Start on n208: Cordoned — Node n208 is cordoned: it counts toward quorum, but the group does not start there."
   - "Start on n214: VotesOnly — Node n214 is in spec.quorum.voters, so it never runs the group."
+advice:
+  - Let n208 take pods again — kubectl uncordon n208
+  - Repair n202 — kubectl describe node n202
 look again: 15s

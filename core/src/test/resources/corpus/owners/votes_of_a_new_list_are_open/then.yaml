@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Change of owners: OwnersPending — The change to spec.nodes is not applied yet because it is not clear yet whether the new list has quorum. The new list has 1 of 3 owners online and needs 2. Missing: n302 (no heartbeat seen yet), n308 (no heartbeat seen yet)."
+advice:
+  - "Correct spec.nodes, or bring its nodes online — kubectl edit rg orders-db -n shop"
 look again: 17s

@@ -23,4 +23,7 @@ votes:
   n212: "missing, IMPOSSIBLE NodeSilent — Node n212 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n210 (no heartbeats), n212 (no heartbeats)."
+advice:
+  - Repair n210 — kubectl describe node n210
+  - Repair n212 — kubectl describe node n212
 look again: 15s

@@ -26,4 +26,7 @@ votes:
 not done:
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   - "Start on n208: NodeSilent — Node n208 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Repair n202 — kubectl describe node n202
+  - Repair n208 — kubectl describe node n208
 look again: 15s

@@ -15,4 +15,6 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "missing, IMPOSSIBLE NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Repair n214 — kubectl describe node n214
 look again: on the next event

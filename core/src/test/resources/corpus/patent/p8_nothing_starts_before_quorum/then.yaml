@@ -17,4 +17,7 @@ votes:
   n214: "missing, IMPOSSIBLE NodeMissing — Node n214 does not exist."
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n208 (no heartbeats), n214 (no Node object)."
+advice:
+  - Repair n208 — kubectl describe node n208
+  - Replace n214 with a node that exists — kubectl edit rg orders-db -n shop
 look again: 15s

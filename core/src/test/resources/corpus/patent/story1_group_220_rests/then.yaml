@@ -15,4 +15,6 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "missing, IMPOSSIBLE NodeSilent — Node n208 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n214: "counted, READY Eligible"
+advice:
+  - Repair n208 — kubectl describe node n208
 look again: on the next event

@@ -15,4 +15,6 @@ votes:
   n204: "counted, ACTIVE Claimed"
   n210: "counted, READY Eligible"
   n216: "counted, READY Eligible"
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: on the next event

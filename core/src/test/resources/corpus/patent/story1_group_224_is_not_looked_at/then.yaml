@@ -15,4 +15,6 @@ votes:
   n206: "counted, ACTIVE Claimed"
   n212: "counted, READY Eligible"
   n218: "counted, READY Eligible"
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: on the next event

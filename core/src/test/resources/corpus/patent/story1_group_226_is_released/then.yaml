@@ -23,4 +23,6 @@ votes:
   n212: "counted, READY Eligible"
 in doubt:
   - "db-0 on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
+advice:
+  - Repair n208 — kubectl describe node n208
 look again: 15s

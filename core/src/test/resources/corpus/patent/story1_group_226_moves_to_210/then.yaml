@@ -25,4 +25,6 @@ votes:
   n212: "counted, READY Eligible"
 not done:
   - "Start on n208: NodeSilent — Node n208 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Repair n208 — kubectl describe node n208
 look again: 15s

@@ -20,4 +20,8 @@ not done:
   - "Start on n202: Avoided — Node n202 is avoided until 2026-11-23T12:01:00Z (Unschedulable)."
   - "Start on n208: Avoided — Node n208 is avoided until 2026-11-23T12:02:00Z (Unschedulable)."
   - "Start on n214: Avoided — Node n214 is avoided until 2026-11-23T12:04:00Z (Unschedulable)."
+advice:
+  - "Once the cause of the failures is fixed, try n202 again — kubectl quorate move orders-db -n shop --to n202"
+  - "Once the cause of the failures is fixed, try n208 again — kubectl quorate move orders-db -n shop --to n208"
+  - "Once the cause of the failures is fixed, try n214 again — kubectl quorate move orders-db -n shop --to n214"
 look again: 15s

@@ -25,4 +25,6 @@ votes:
 not done:
   - "Start of exporter: WaitsForResource — Resource exporter waits for these resources to be ready: db."
   - "Start on n202: NoRoom — Node n202 has too little cpu: the group requests 3, and the node has 2.5 free."
+advice:
+  - Free capacity on n202 — kubectl describe node n202
 look again: 15s

@@ -21,4 +21,7 @@ votes:
   n202: "counted, READY Eligible"
   n208: "missing, IMPOSSIBLE NodeSilent — Node n208 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n214: "missing, IMPOSSIBLE NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Repair n208 — kubectl describe node n208
+  - Repair n214 — kubectl describe node n214
 look again: 15s

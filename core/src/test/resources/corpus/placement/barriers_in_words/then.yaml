@@ -20,4 +20,8 @@ not done:
   - "Start on n202: NotSchedulable — The group's pods cannot be scheduled on n202 (volume pv-7 is in zone b and the node in zone a)."
   - "Start on n208: NotSchedulable — The group's pods cannot be scheduled on n208 (taint dedicated=gpu:NoSchedule is not tolerated)."
   - "Start on n214: NotSchedulable — The group's pods cannot be scheduled on n214 (its label disk is hdd and the pod asks for ssd)."
+advice:
+  - "Make sure that n202 suits the pod, or add such a node to spec.nodes — kubectl describe node n202"
+  - "Make sure that n208 suits the pod, or add such a node to spec.nodes — kubectl describe node n208"
+  - "Make sure that n214 suits the pod, or add such a node to spec.nodes — kubectl describe node n214"
 look again: 15s

@@ -15,4 +15,6 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, IMPOSSIBLE NotWithGroup — Node n208 is excluded: the group must run on the same node as shop/cache, which is on n202."
   n214: "counted, IMPOSSIBLE NotWithGroup — Node n214 is excluded: the group must run on the same node as shop/cache, which is on n202."
+advice:
+  - Correct spec.constraints — kubectl edit rg orders-db -n shop
 look again: 15s

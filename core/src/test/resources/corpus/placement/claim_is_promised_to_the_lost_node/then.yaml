@@ -19,4 +19,8 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Failover from n202: NoEligibleOwner — No owner can take over. Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1. The group's pods cannot be scheduled on n208 (claim data-db-0 was promised to n202). The group's pods cannot be scheduled on n214 (claim data-db-0 was promised to n202)."
+advice:
+  - "Make sure that n208 suits the pod, or add such a node to spec.nodes — kubectl describe node n208"
+  - "Make sure that n214 suits the pod, or add such a node to spec.nodes — kubectl describe node n214"
+  - Repair n202 — kubectl describe node n202
 look again: 15s

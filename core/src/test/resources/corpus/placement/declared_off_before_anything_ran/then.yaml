@@ -23,4 +23,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of main: OutOfService — The group has claimed n202 but cannot start a pod there. Node n202 has the taint node.kubernetes.io/out-of-service. Remove the taint once the node is healthy again."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

@@ -23,4 +23,7 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of main: Cordoned — The group has claimed n202 but cannot start a pod there. Node n202 is cordoned: it counts toward quorum, but the group does not start there."
+advice:
+  - Let n202 take pods again — kubectl uncordon n202
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

@@ -23,4 +23,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

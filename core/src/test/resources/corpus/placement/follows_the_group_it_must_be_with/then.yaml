@@ -21,4 +21,6 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
   n214: "counted, IMPOSSIBLE NotWithGroup — Node n214 is excluded: the group must run on the same node as shop/cache, which is on n208."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: on the next event

@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start: Contradiction — The group can never start because its constraints form a cycle: shop/orders-db waits for shop/ledger waits for shop/orders-db. Remove one of these constraints from spec.constraints."
+advice:
+  - Correct spec.constraints — kubectl edit rg orders-db -n shop
 look again: 15s

@@ -20,4 +20,6 @@ not done:
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   - "Start on n208: NotHome — Node n208 is excluded: the group starts only on its home node n202."
   - "Start on n214: NotHome — Node n214 is excluded: the group starts only on its home node n202."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

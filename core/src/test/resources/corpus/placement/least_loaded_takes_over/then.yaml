@@ -24,4 +24,6 @@ votes:
 not done:
   - "Start on n208: MoreLoaded — Other pods request 70 % of n208 and 30 % of n214."
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -27,4 +27,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start on n202: Avoided — Node n202 is avoided until 2026-11-23T12:04:00Z (Unschedulable)."
+advice:
+  - "Once the cause of the failures is fixed, try n202 again — kubectl quorate move orders-db -n shop --to n202"
 look again: 15s

@@ -15,4 +15,7 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, DELAYED NoRoom — Node n208 has too little memory: the group requests 8Gi, and the node has 6Gi free."
   n214: "counted, DELAYED NoRoom — Node n214 has too little memory: the group requests 8Gi, and the node has 953.6Mi free."
+advice:
+  - Free capacity on n208 — kubectl describe node n208
+  - Free capacity on n214 — kubectl describe node n214
 look again: on the next event

@@ -17,4 +17,6 @@ votes:
   n214: "counted, IMPOSSIBLE NotWithGroup — Node n214 is excluded: the group must run on the same node as shop/b, which is on n208."
 not done:
   - "Move (FollowsGroup): Contradiction — The group can never start because its constraints form a cycle: shop/a waits for shop/b waits for shop/a. Remove one of these constraints from spec.constraints."
+advice:
+  - Correct spec.constraints — kubectl edit rg a -n shop
 look again: 15s

@@ -20,4 +20,8 @@ not done:
   - "Start on n202: NoRoom — Node n202 has too little cpu: the group requests 2, and the node has 1 free."
   - "Start on n208: NoRoom — Node n208 has too little memory: the group requests 4, and the node has 2 free."
   - "Start on n214: NoRoom — Node n214 has too little cpu: the group requests 2, and the node has 0 free."
+advice:
+  - Free capacity on n202 — kubectl describe node n202
+  - Free capacity on n208 — kubectl describe node n208
+  - Free capacity on n214 — kubectl describe node n214
 look again: 15s

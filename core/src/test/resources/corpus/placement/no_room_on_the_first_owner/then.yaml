@@ -23,4 +23,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start on n202: NoRoom — Node n202 has too little memory: the group requests 4, and the node has 3 free."
+advice:
+  - Free capacity on n202 — kubectl describe node n202
 look again: 15s

@@ -23,4 +23,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start on n202: NoAgent — The agent on n202 cannot accept assignments (/var/lib/quorate is full)."
+advice:
+  - Repair the agent on n202 — kubectl get pods -A -l app.kubernetes.io/name=quorate --field-selector spec.nodeName=n202
 look again: 15s

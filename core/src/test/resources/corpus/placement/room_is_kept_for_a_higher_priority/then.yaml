@@ -24,4 +24,7 @@ votes:
 not done:
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   - "Start on n208: NoRoom — Node n208 has too little memory: the group requests 6, and the node has 16 free, with 12 reserved for higher-priority groups (shop/ledger, shop/audit)."
+advice:
+  - Free capacity on n208 — kubectl describe node n208
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -24,4 +24,6 @@ votes:
 not done:
   - "Start on n208: LessPreferred — Node n208 has the taint reboot:PreferNoSchedule, so other owners are preferred."
   - "Start on n202: Cordoned — Node n202 is cordoned: it counts toward quorum, but the group does not start there."
+advice:
+  - Let n202 take pods again — kubectl uncordon n202
 look again: 15s

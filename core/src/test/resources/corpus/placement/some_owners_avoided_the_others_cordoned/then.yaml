@@ -20,4 +20,8 @@ not done:
   - "Start on n202: Avoided — Node n202 is avoided until 2026-11-23T12:01:00Z (3 failures of main)."
   - "Start on n208: Cordoned — Node n208 is cordoned: it counts toward quorum, but the group does not start there."
   - "Start on n214: Cordoned — Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+advice:
+  - Let n208 take pods again — kubectl uncordon n208
+  - Let n214 take pods again — kubectl uncordon n214
+  - "Once the cause of the failures is fixed, try n202 again — kubectl quorate move orders-db -n shop --to n202"
 look again: 15s

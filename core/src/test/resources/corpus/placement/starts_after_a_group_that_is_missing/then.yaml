@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start: WaitsForGroup — The group starts after group shop/ledgr, which does not exist. Create that group, or remove the constraint."
+advice:
+  - Correct spec.constraints — kubectl edit rg orders-db -n shop
 look again: 15s

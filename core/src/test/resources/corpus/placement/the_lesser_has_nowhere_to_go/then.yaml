@@ -17,4 +17,7 @@ votes:
   n214: "counted, DELAYED NoRoom — Node n214 has too little memory: the group requests 4, and the node has 1 free."
 not done:
   - "Move (GroupIsThere): NoEligibleOwner — No owner can take over. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 has too little memory: the group requests 4, and the node has 1 free."
+advice:
+  - Let n208 take pods again — kubectl uncordon n208
+  - Free capacity on n214 — kubectl describe node n214
 look again: 60s

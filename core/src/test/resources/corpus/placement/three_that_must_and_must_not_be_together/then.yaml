@@ -20,4 +20,6 @@ not done:
   - "Start on n202: NotWithGroup — Node n202 is excluded: the group must run on the same node as shop/cache, which is on n208."
   - "Start on n208: GroupIsThere — Node n208 is excluded: the group must not share a node with shop/proxy, which is active there."
   - "Start on n214: NotWithGroup — Node n214 is excluded: the group must run on the same node as shop/cache, which is on n208."
+advice:
+  - Correct spec.constraints — kubectl edit rg orders-db -n shop
 look again: 15s

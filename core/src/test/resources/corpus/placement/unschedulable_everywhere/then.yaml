@@ -19,4 +19,8 @@ not done:
   - "Start on n202: Avoided — Node n202 is avoided until 2026-11-23T12:04:00Z (Unschedulable)."
   - "Start on n208: Avoided — Node n208 is avoided until 2026-11-23T12:04:00Z (Unschedulable)."
   - "Move (Unschedulable): NoEligibleOwner — No owner can take over. Node n202 is avoided until 2026-11-23T12:04:00Z (Unschedulable). Node n208 is avoided until 2026-11-23T12:04:00Z (Unschedulable)."
+advice:
+  - "Find out why db-0 is not ready, and fix the cause — kubectl describe pod db-0 -n shop"
+  - "Once the cause of the failures is fixed, try n202 again — kubectl quorate move orders-db -n shop --to n202"
+  - "Once the cause of the failures is fixed, try n208 again — kubectl quorate move orders-db -n shop --to n208"
 look again: 15s

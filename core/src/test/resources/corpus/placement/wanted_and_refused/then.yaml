@@ -18,4 +18,6 @@ votes:
 not done:
   - "Start: Contradiction — The group must run on the same node as shop/cache, but shop/cache must not share a node with shop/orders-db. Remove one of these constraints from spec.constraints."
   - "Start on n202: NotWithGroup — Node n202 is excluded: the group must run on the same node as shop/cache, which is on n208."
+advice:
+  - Correct spec.constraints — kubectl edit rg orders-db -n shop
 look again: 15s

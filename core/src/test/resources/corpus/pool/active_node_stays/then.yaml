@@ -16,4 +16,6 @@ votes:
   n1: "counted, ACTIVE Cordoned — Node n1 is cordoned. Running pods stay there; once they are drained or deleted, the group starts on another owner."
   n2: "counted, READY Eligible"
   n3: "counted, READY Eligible"
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: on the next event

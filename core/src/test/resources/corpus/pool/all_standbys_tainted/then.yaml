@@ -24,4 +24,6 @@ votes:
   n1: "counted, ACTIVE Claimed"
   n2: "counted, DELAYED NotSchedulable — The group's pods cannot be scheduled on n2 (taint gpu:NoSchedule is not tolerated)."
   n3: "counted, DELAYED NotSchedulable — The group's pods cannot be scheduled on n3 (taint gpu:NoSchedule is not tolerated)."
+advice:
+  - Add a node that matches pool=db and suits the pod — kubectl get nodes --show-labels
 look again: on the next event

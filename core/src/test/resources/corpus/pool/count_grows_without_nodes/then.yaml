@@ -16,4 +16,7 @@ votes:
   n1: "counted, ACTIVE Claimed"
   n2: "counted, READY Eligible"
   n3: "counted, READY Eligible"
+advice:
+  - "Add 1 node that matches pool=db, or correct spec.owners.selector. An autoscaler adds no node for a gated pod or a standby; placeholder pods make it keep enough — kubectl get nodes --show-labels"
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: on the next event

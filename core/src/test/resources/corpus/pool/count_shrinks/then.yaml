@@ -25,4 +25,7 @@ votes:
   n2: "counted, IMPOSSIBLE Cordoned — Node n2 is cordoned: it counts toward quorum, but the group does not start there."
   n3: "counted, READY Eligible"
   n4: "counted, READY Eligible"
+advice:
+  - Let n2 take pods again — kubectl uncordon n2
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: on the next event

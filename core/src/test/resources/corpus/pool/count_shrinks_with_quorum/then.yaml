@@ -26,4 +26,8 @@ votes:
   n3: "missing, IMPOSSIBLE NodeSilent — Node n3 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n4: "missing, IMPOSSIBLE NodeSilent — Node n4 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n5: "counted, READY Eligible"
+advice:
+  - Let n2 take pods again — kubectl uncordon n2
+  - Repair n3 — kubectl describe node n3
+  - Repair n4 — kubectl describe node n4
 look again: 240s

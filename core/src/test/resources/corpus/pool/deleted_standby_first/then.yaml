@@ -24,4 +24,6 @@ votes:
   n1: "counted, ACTIVE Claimed"
   n2: "counted, IMPOSSIBLE Cordoned — Node n2 is cordoned: it counts toward quorum, but the group does not start there."
   n3: "missing, IMPOSSIBLE NodeMissing — Node n3 does not exist."
+advice:
+  - Let n2 take pods again — kubectl uncordon n2
 look again: on the next event

@@ -19,4 +19,8 @@ votes:
 not done:
   - "Start of main: Cordoned — The group has claimed n1 but cannot start a pod there. Node n1 is cordoned: it counts toward quorum, but the group does not start there."
   - "Move (Cordoned): NoEligibleOwner — No owner can take over. Node n2 is cordoned: it counts toward quorum, but the group does not start there. Node n3 is cordoned: it counts toward quorum, but the group does not start there."
+advice:
+  - Let n1 take pods again — kubectl uncordon n1
+  - Let n2 take pods again — kubectl uncordon n2
+  - Let n3 take pods again — kubectl uncordon n3
 look again: 15s

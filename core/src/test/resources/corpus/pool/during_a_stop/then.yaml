@@ -20,4 +20,6 @@ in doubt:
   - "db-0 on n1, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: EvidenceMissing — There is no proof yet that db-0 on n1 stopped."
+advice:
+  - Let n2 take pods again — kubectl uncordon n2
 look again: 15s

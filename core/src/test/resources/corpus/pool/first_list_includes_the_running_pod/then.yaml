@@ -22,4 +22,6 @@ votes:
 not done:
   - "Start: NotGated — Nothing is started alongside db-0 on n4, which never passed the scheduling gate."
   - "Start on n4: Cordoned — Node n4 is cordoned: it counts toward quorum, but the group does not start there."
+advice:
+  - Let n4 take pods again — kubectl uncordon n4
 look again: 15s

@@ -18,4 +18,7 @@ votes:
   n3: "missing, IMPOSSIBLE NodeSilent — Node n3 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n2 (no heartbeats), n3 (no heartbeats)."
+advice:
+  - Repair n2 — kubectl describe node n2
+  - Repair n3 — kubectl describe node n3
 look again: 15s

@@ -18,4 +18,6 @@ votes:
   n3: "counted, READY Eligible"
 not done:
   - "Start: Paused — spec.run is Paused, so nothing is started, stopped or moved."
+advice:
+  - Let the group run and fail over again — kubectl quorate resume orders-db -n shop
 look again: on the next event

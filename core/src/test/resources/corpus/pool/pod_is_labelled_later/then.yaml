@@ -12,12 +12,12 @@ active: "nowhere, epoch 0"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: FALSE Contradiction — db-0 on n4 never passed the scheduling gate and may be running where the group is not allowed to run. Delete each such pod with `kubectl -n shop delete pod NAME`.
+  Ready: FALSE Contradiction — db-0 on n4 never passed the scheduling gate and may be running where the group is not allowed to run. Delete each such pod with `kubectl -n shop delete pod db-0`.
   Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
   Active: "FALSE NotGated — Nothing is started alongside db-0 on n4, which never passed the scheduling gate."
   Exclusive: "FALSE NotGated — db-0 on n4 never passed the scheduling gate and may be running. The group adopts such a pod in place once it is the only instance and runs on an online owner. Otherwise, delete the pod."
   Suspended: FALSE Quorate
-  Stalled: TRUE Contradiction — db-0 on n4 never passed the scheduling gate and may be running where the group is not allowed to run. Delete each such pod with `kubectl -n shop delete pod NAME`.
+  Stalled: TRUE Contradiction — db-0 on n4 never passed the scheduling gate and may be running where the group is not allowed to run. Delete each such pod with `kubectl -n shop delete pod db-0`.
   ReadyToFailOver: FALSE NotActive — The group starts next on n1.
   OwnersSelected: FALSE ReplacementPending — The owners are being changed.
 votes:
@@ -28,4 +28,6 @@ in doubt:
   - "db-0 on n4, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: NotGated — Nothing is started alongside db-0 on n4, which never passed the scheduling gate."
+advice:
+  - Stop what never passed the gate — kubectl -n shop delete pod db-0
 look again: 15s

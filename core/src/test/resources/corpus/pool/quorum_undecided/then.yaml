@@ -18,4 +18,6 @@ votes:
   n3: "missing, IMPOSSIBLE Unproven — Node n3 has not sent a heartbeat (Lease renewal) since the operator began watching. Its boot ID is boot-1."
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n1 (no heartbeat seen yet), n3 (no heartbeat seen yet)."
+advice:
+  - Let n2 take pods again — kubectl uncordon n2
 look again: 17s

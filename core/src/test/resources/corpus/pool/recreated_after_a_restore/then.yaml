@@ -18,4 +18,6 @@ votes:
   n3: "missing, IMPOSSIBLE NodeMissing — Node n3 does not exist."
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n2 (no Node object), n3 (no Node object)."
+advice:
+  - Do what the condition Stalled says — kubectl -n shop describe rg orders-db
 look again: 15s

@@ -21,4 +21,6 @@ not done:
   - "Start on n1: NodeMissing — Node n1 does not exist."
   - "Start on n2: NodeMissing — Node n2 does not exist."
   - "Start on n3: NodeMissing — Node n3 does not exist."
+advice:
+  - "Add 2 nodes that match pool=db, or correct spec.owners.selector. An autoscaler adds no node for a gated pod or a standby; placeholder pods make it keep enough — kubectl get nodes --show-labels"
 look again: 15s

@@ -16,4 +16,6 @@ votes:
   n1: "counted, ACTIVE Claimed"
   n2: "missing, IMPOSSIBLE NodeMissing — Node n2 does not exist."
   n3: "counted, READY Eligible"
+advice:
+  - "Add 1 node that matches pool=db, or correct spec.owners.selector. An autoscaler adds no node for a gated pod or a standby; placeholder pods make it keep enough — kubectl get nodes --show-labels"
 look again: on the next event

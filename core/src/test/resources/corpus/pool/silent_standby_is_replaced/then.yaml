@@ -24,4 +24,6 @@ votes:
   n1: "counted, ACTIVE Claimed"
   n2: "missing, IMPOSSIBLE NodeSilent — Node n2 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
   n3: "counted, READY Eligible"
+advice:
+  - Repair n2 — kubectl describe node n2
 look again: on the next event

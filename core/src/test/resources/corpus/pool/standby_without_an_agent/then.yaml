@@ -24,4 +24,7 @@ votes:
   n1: "counted, ACTIVE Claimed"
   n2: "counted, DELAYED NoAgent — The agent on n2 does not report to the operator. Check the pods of the DaemonSet quorate-agent."
   n3: "counted, READY Eligible"
+advice:
+  - Repair the agent on n2 — kubectl get pods -A -l app.kubernetes.io/name=quorate --field-selector spec.nodeName=n2
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: on the next event

@@ -16,4 +16,7 @@ votes:
   n1: "counted, ACTIVE Claimed"
   n2: "counted, DELAYED NotSchedulable — The group's pods cannot be scheduled on n2 (taint gpu:NoSchedule is not tolerated)."
   n3: "counted, READY Eligible"
+advice:
+  - Add a node that matches pool=db and suits the pod — kubectl get nodes --show-labels
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: on the next event

@@ -15,4 +15,6 @@ conditions:
 votes: {}
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 0 of 0 owners online and needs 1."
+advice:
+  - "Add 1 node that matches pool=db, or correct spec.owners.selector. An autoscaler adds no node for a gated pod or a standby; placeholder pods make it keep enough — kubectl get nodes --show-labels"
 look again: 15s

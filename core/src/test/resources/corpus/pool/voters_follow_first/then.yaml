@@ -16,4 +16,7 @@ votes:
   n1: "counted, ACTIVE Claimed"
   n3: "counted, IMPOSSIBLE Cordoned — Node n3 is cordoned: it counts toward quorum, but the group does not start there."
   n4: "counted, READY Eligible"
+advice:
+  - Let n3 take pods again — kubectl uncordon n3
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: on the next event

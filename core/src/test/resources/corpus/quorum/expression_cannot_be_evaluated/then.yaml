@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 3 of 3 owners online (spec.quorum.expression cannot be evaluated: undeclared reference to 'onlin' (in container '') at character 1; correct it: nothing is started or stopped for quorum until then)."
+advice:
+  - Correct the expression — kubectl edit rg orders-db -n shop
 look again: 15s

@@ -23,4 +23,6 @@ votes:
   n214: "missing, IMPOSSIBLE NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 2 of 3 owners online (no owner with the label storage=array is online). Missing: n214 (no heartbeats)."
+advice:
+  - Repair n214 — kubectl describe node n214
 look again: 15s

@@ -17,4 +17,6 @@ votes:
   n214: "missing, IMPOSSIBLE NotReady — Node n214 is not Ready, but its grace period has not expired yet. Its boot ID is boot-1."
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 2 of 3 owners online (no owner with the label storage=array is online). Missing: n214 (not Ready, within the grace period)."
+advice:
+  - Repair n214 — kubectl describe node n214
 look again: 15s

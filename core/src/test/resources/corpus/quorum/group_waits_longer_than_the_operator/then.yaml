@@ -21,4 +21,7 @@ votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, IMPOSSIBLE NodeSilent — Node n208 has missed heartbeats, but its grace period has not expired yet. Its boot ID is boot-1."
   n214: "counted, IMPOSSIBLE NodeSilent — Node n214 has missed heartbeats, but its grace period has not expired yet. Its boot ID is boot-1."
+advice:
+  - Repair n208 — kubectl describe node n208
+  - Repair n214 — kubectl describe node n214
 look again: 35s

@@ -22,4 +22,6 @@ votes:
   n208: "missing, IMPOSSIBLE NodeSilent — Node n208 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 1 of 2 owners online and needs 2. Missing: n208 (no heartbeats)."
+advice:
+  - Repair n208 — kubectl describe node n208
 look again: 15s

@@ -17,4 +17,7 @@ votes:
   n214: "missing, IMPOSSIBLE NotReady — Node n214 is not Ready, but its grace period has not expired yet. Its boot ID is boot-1."
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n208 (not Ready, within the grace period), n214 (not Ready, within the grace period)."
+advice:
+  - Repair n208 — kubectl describe node n208
+  - Repair n214 — kubectl describe node n214
 look again: 15s

@@ -24,4 +24,7 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 0 of 2 owners online and needs 1. Missing: n202 (no heartbeats), n208 (no heartbeats)."
+advice:
+  - Repair n202 — kubectl describe node n202
+  - Repair n208 — kubectl describe node n208
 look again: 15s

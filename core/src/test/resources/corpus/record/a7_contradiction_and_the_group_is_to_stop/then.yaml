@@ -22,4 +22,6 @@ in doubt:
   - "db-b on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: Stopped — spec.run is Stopped. There is no proof yet that db-a, db-b stopped."
+advice:
+  - Let the group run and fail over again — kubectl quorate resume orders-db -n shop
 look again: on the next event

@@ -20,4 +20,6 @@ in doubt:
   - "db-1 on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: Contradiction — Several instances may be running, and Quorate cannot tell which one is right."
+advice:
+  - Only after you have verified that the earlier machine named n202 is powered off — kubectl quorate confirm-stopped n202 --boot-id boot-1
 look again: 15s

@@ -20,4 +20,6 @@ in doubt:
   - "db-b on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: Contradiction — Several instances may be running, and Quorate cannot tell which one is right."
+advice:
+  - "Stop each instance but the right one, with its name in place of NAME — kubectl -n shop delete pod NAME"
 look again: 15s

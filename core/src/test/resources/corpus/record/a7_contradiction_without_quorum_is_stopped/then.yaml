@@ -21,4 +21,6 @@ in doubt:
   - "db-1 on n208, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 2 of 3 owners online and needs 3. Missing: n214 (no heartbeats)."
+advice:
+  - Repair n214 — kubectl describe node n214
 look again: 15s

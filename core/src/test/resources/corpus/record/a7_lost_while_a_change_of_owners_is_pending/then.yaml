@@ -24,4 +24,6 @@ votes:
   n214: "missing, IMPOSSIBLE NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 not done:
   - "Start: Waiting — The group waits until its record lists db-0 on n202, which may be running."
+advice:
+  - Repair n214 — kubectl describe node n214
 look again: 15s

@@ -27,4 +27,7 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: Waiting — The group waits until its record lists db-0 on n202, which may be running."
+advice:
+  - Give up db-0 — kubectl -n shop delete pod db-0 --wait=false
+  - Only after you have verified that the earlier machine named n202 is powered off — kubectl quorate confirm-stopped n202 --boot-id boot-1
 look again: 15s

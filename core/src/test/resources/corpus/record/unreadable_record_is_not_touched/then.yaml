@@ -16,4 +16,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start: RecordUnreadable — ConfigMap shop/quorate-group-orders-db: schema is 2, this version reads 1; upgrade the operator"
+advice:
+  - Restore the record that the message names — kubectl get configmaps -A -l quorate.io/record
 look again: 15s

@@ -19,4 +19,6 @@ in doubt:
   - "db-0 on n1, settled by StopProof, NodeFenced, OutOfService, Attested, SelfFenced"
 not done:
   - "Start: Waiting — Nothing starts without quorum. The group has 1 of 3 owners online and needs 2. Missing: n1 (unreachable from the group's other nodes), n2 (no heartbeat seen yet)."
+advice:
+  - Repair n1 — kubectl describe node n1
 look again: 1s

@@ -17,4 +17,6 @@ votes:
 not done:
   - "Start of main: Waiting — The group is waiting for StatefulSet db to create its next pod."
   - "Start on n1: NodeSilent — Node n1 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Repair n1 — kubectl describe node n1
 look again: 1s

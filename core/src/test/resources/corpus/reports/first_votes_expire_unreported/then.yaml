@@ -24,4 +24,6 @@ votes:
   n3: "counted, READY Eligible"
 in doubt:
   - "db-0 on n1, settled by StopProof, NodeFenced, OutOfService, Attested, SelfFenced"
+advice:
+  - Repair n1 — kubectl describe node n1
 look again: 15s

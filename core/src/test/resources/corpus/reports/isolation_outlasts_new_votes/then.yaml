@@ -4,12 +4,12 @@ active: "nowhere, epoch 2"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still be running on n1 (unreachable from the group's other nodes). The other nodes may still be voting for n1. Restore its connection to the API server, or power it off: once it has lost their votes, the group fails over automatically. If it does not, make sure that the machine is off, then run `kubectl taint node n1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n1 --boot-id boot-1`. Once the stop is proven, the group starts on n2."
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n1 (unreachable from the group's other nodes). The other nodes may still be voting for n1. Restore its connection to the API server, or power it off: once it has lost their votes, the group fails over automatically. If it does not, make sure that the machine is off, then run `kubectl quorate confirm-stopped n1 --boot-id boot-1` or `kubectl taint node n1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`. Once the stop is proven, the group starts on n2."
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n1 (unreachable from the group's other nodes)."
   Active: "FALSE EvidenceMissing — db-0 may still be running on n1 (unreachable from the group's other nodes). Once the stop is proven, the group starts on n2."
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n1 (unreachable from the group's other nodes).
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still be running on n1 (unreachable from the group's other nodes). The other nodes may still be voting for n1. Restore its connection to the API server, or power it off: once it has lost their votes, the group fails over automatically. If it does not, make sure that the machine is off, then run `kubectl taint node n1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n1 --boot-id boot-1`. Once the stop is proven, the group starts on n2."
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n1 (unreachable from the group's other nodes). The other nodes may still be voting for n1. Restore its connection to the API server, or power it off: once it has lost their votes, the group fails over automatically. If it does not, make sure that the machine is off, then run `kubectl quorate confirm-stopped n1 --boot-id boot-1` or `kubectl taint node n1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`. Once the stop is proven, the group starts on n2."
   ReadyToFailOver: FALSE NotActive — The group starts next on n2.
 votes:
   n1: "missing, IMPOSSIBLE NodeSilent — Node n1 is unreachable from the group's other nodes. Its boot ID is boot-1."
@@ -20,4 +20,7 @@ in doubt:
 not done:
   - "Start: EvidenceMissing — There is no proof yet that db-0 on n1 stopped."
   - "Start on n1: NodeSilent — Node n1 is unreachable from the group's other nodes. Its boot ID is boot-1."
+advice:
+  - Only after you have verified that n1 is powered off — kubectl quorate confirm-stopped n1 --boot-id boot-1
+  - Repair n1 — kubectl describe node n1
 look again: 15s

@@ -4,12 +4,12 @@ active: "n1, epoch 2"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still be running on n1 (no heartbeats). Node n1 was declared down at 2026-11-23T11:59:00Z. The agent on n2 cannot seal the epoch: it gave a vote without expiry to an agent that shut down. The agent on n3 cannot seal the epoch: it gave a vote without expiry to an agent that shut down. Repair that, or bring n1 back. If neither is possible, the stop needs other proof. Power off n1. Make sure that the machine is off, then run `kubectl taint node n1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n1 --boot-id boot-1`. Once the stop is proven, the group starts on n2."
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n1 (no heartbeats). Node n1 was declared down at 2026-11-23T11:59:00Z. The agent on n2 cannot seal the epoch: it gave a vote without expiry to an agent that shut down. The agent on n3 cannot seal the epoch: it gave a vote without expiry to an agent that shut down. Repair that, or bring n1 back. If neither is possible, the stop needs other proof. Power off n1. Make sure that the machine is off, then run `kubectl quorate confirm-stopped n1 --boot-id boot-1` or `kubectl taint node n1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`. Once the stop is proven, the group starts on n2."
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n1 (no heartbeats)."
   Active: UNKNOWN NodeSilent — Node n1 sends no heartbeats (Lease renewals). Node n1 was declared down at 2026-11-23T11:59:00Z.
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n1 (no heartbeats).
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still be running on n1 (no heartbeats). Node n1 was declared down at 2026-11-23T11:59:00Z. The agent on n2 cannot seal the epoch: it gave a vote without expiry to an agent that shut down. The agent on n3 cannot seal the epoch: it gave a vote without expiry to an agent that shut down. Repair that, or bring n1 back. If neither is possible, the stop needs other proof. Power off n1. Make sure that the machine is off, then run `kubectl taint node n1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n1 --boot-id boot-1`. Once the stop is proven, the group starts on n2."
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n1 (no heartbeats). Node n1 was declared down at 2026-11-23T11:59:00Z. The agent on n2 cannot seal the epoch: it gave a vote without expiry to an agent that shut down. The agent on n3 cannot seal the epoch: it gave a vote without expiry to an agent that shut down. Repair that, or bring n1 back. If neither is possible, the stop needs other proof. Power off n1. Make sure that the machine is off, then run `kubectl quorate confirm-stopped n1 --boot-id boot-1` or `kubectl taint node n1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`. Once the stop is proven, the group starts on n2."
   ReadyToFailOver: FALSE NoMargin — The group would lose quorum if n2 or n3 failed.
 votes:
   n1: "missing, IMPOSSIBLE NodeSilent — Node n1 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
@@ -18,5 +18,8 @@ votes:
 in doubt:
   - "db-0 on n1, settled by StopProof, NodeFenced, OutOfService, Attested, SelfFenced"
 not done:
-  - "Failover from n1: EvidenceMissing — The agent on n2 cannot seal the epoch: it gave a vote without expiry to an agent that shut down. The agent on n3 cannot seal the epoch: it gave a vote without expiry to an agent that shut down. Repair that, or bring n1 back. If neither is possible, the stop needs other proof. Power off n1. Make sure that the machine is off, then run `kubectl taint node n1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n1 --boot-id boot-1`."
+  - "Failover from n1: EvidenceMissing — The agent on n2 cannot seal the epoch: it gave a vote without expiry to an agent that shut down. The agent on n3 cannot seal the epoch: it gave a vote without expiry to an agent that shut down. Repair that, or bring n1 back. If neither is possible, the stop needs other proof. Power off n1. Make sure that the machine is off, then run `kubectl quorate confirm-stopped n1 --boot-id boot-1` or `kubectl taint node n1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`."
+advice:
+  - Only after you have verified that n1 is powered off — kubectl quorate confirm-stopped n1 --boot-id boot-1
+  - Repair n1 — kubectl describe node n1
 look again: 15s

@@ -19,4 +19,6 @@ in doubt:
   - "db-0 on n1, settled by StopProof, NodeFenced, OutOfService, Attested, SelfFenced"
 not done:
   - "Failover from n1: Settling — The operator has a new leader, which waits for the agents of the other nodes to connect. No action is needed."
+advice:
+  - Repair n1 — kubectl describe node n1
 look again: 15s

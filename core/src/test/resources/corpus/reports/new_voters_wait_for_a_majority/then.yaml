@@ -15,4 +15,6 @@ votes:
   n1: "counted, ACTIVE Claimed"
   n2: "counted, READY Eligible"
   n3: "counted, READY Eligible"
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: on the next event

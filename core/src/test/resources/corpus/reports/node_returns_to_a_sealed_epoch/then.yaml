@@ -25,4 +25,6 @@ votes:
   n3: "counted, READY Eligible"
 not done:
   - "Start of web: Waiting — The group is waiting for StatefulSet db to create its next pod."
+advice:
+  - "Find out why db-0 is not ready, and fix the cause — kubectl describe pod db-0 -n shop"
 look again: 15s

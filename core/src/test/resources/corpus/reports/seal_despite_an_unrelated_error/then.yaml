@@ -20,4 +20,6 @@ in doubt:
 not done:
   - "Start: EvidenceMissing — There is no proof yet that db-0 on n1 stopped."
   - "Start on n1: NodeSilent — Node n1 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Repair n1 — kubectl describe node n1
 look again: 15s

@@ -20,4 +20,6 @@ in doubt:
   - "exporter-a on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start of exporter: Waiting — The next pod waits for proof that exporter-a on n202 stopped."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

@@ -20,4 +20,6 @@ in doubt:
   - "db-a on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start of exporter: EvidenceMissing — db-a on n202 was created by the same workload for resource db and is not proven stopped yet."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

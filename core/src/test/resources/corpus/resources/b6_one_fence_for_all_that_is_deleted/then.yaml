@@ -23,4 +23,7 @@ in doubt:
 not done:
   - "Start: Stopped — spec.run is Stopped. There is no proof yet that db-0, exporter-0 stopped."
   - "Start on n202: Fenced — Node n202 has a fence for its current boot (boot-1). It becomes eligible again after a reboot."
+advice:
+  - Let the group run and fail over again — kubectl quorate resume orders-db -n shop
+  - Repair n202 — kubectl describe node n202
 look again: 20s

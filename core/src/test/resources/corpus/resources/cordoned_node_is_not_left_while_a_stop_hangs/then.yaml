@@ -22,4 +22,7 @@ in doubt:
 not done:
   - "Start of web: Cordoned — The group has claimed n202 but cannot start a pod there. Node n202 is cordoned: it counts toward quorum, but the group does not start there."
   - "Move (Cordoned): UnderWay — The group waits until exporter-0 has stopped."
+advice:
+  - "Repair the kubelet and the volumes of n202, or power it off — kubectl describe node n202"
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

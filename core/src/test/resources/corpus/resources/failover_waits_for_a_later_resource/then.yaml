@@ -18,4 +18,7 @@ votes:
 not done:
   - "Start of exporter: WaitsForResource — Resource exporter waits for these resources to be ready: db."
   - "Start on n1: NodeSilent — Node n1 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - "Find out why db-0 is not ready, and fix the cause — kubectl describe pod db-0 -n shop"
+  - Repair n1 — kubectl describe node n1
 look again: 1s

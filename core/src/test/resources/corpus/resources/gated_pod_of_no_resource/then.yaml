@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of web: UnknownResource — web-0 belongs to resource web, which is not listed in spec.resources."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: on the next event

@@ -20,4 +20,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of main: NothingToRun — Job db has ended: Failed; delete it, and create it again"
+advice:
+  - "Fix the cause, then delete the failed Job and create it again — kubectl -n shop describe jobs"
 look again: 15s

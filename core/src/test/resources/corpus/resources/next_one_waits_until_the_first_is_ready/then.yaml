@@ -18,4 +18,7 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of exporter: WaitsForResource — Resource exporter waits for these resources to be ready: db."
+advice:
+  - "Find out why db-0 is not ready, and fix the cause — kubectl describe pod db-0 -n shop"
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

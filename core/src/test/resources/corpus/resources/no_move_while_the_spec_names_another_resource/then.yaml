@@ -17,4 +17,6 @@ votes:
 not done:
   - "Start: UnknownResource — db-0 on n208 belongs to resource db, which is not listed in spec.resources. Add the resource there, or delete the pod."
   - "Failback to n202: UnknownResource — db-0 on n208 belongs to resource db, which is not listed in spec.resources. Add the resource there, or delete the pod."
+advice:
+  - Add the pod's resource to spec.resources — kubectl edit rg orders-db -n shop
 look again: 15s

@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of exporter: NoWorkload — No pod of the group is waiting at the scheduling gate. Label the pod template of one workload with `quorate.io/group: orders-db` and `quorate.io/resource: exporter`."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

@@ -19,4 +19,7 @@ votes:
 not done:
   - "Start of exporter: Cordoned — The group has claimed n202 but cannot start a pod there. Node n202 is cordoned: it counts toward quorum, but the group does not start there."
   - "Move (Cordoned): NoEligibleOwner — No owner can take over. Node n208 is cordoned: it counts toward quorum, but the group does not start there. Node n214 is cordoned: it counts toward quorum, but the group does not start there."
+advice:
+  - Let n208 take pods again — kubectl uncordon n208
+  - Let n214 take pods again — kubectl uncordon n214
 look again: 15s

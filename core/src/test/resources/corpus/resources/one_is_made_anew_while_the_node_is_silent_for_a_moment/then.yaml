@@ -18,4 +18,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of exporter: NodeSilent — The group has claimed n202 but cannot start a pod there. Node n202 has missed heartbeats, but its grace period has not expired yet. Its boot ID is boot-1."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

@@ -19,4 +19,7 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of web: WaitsForResource — Resource web waits for these resources to be ready: cache."
+advice:
+  - "Find out why cache-0 is not ready, and fix the cause — kubectl describe pod cache-0 -n shop"
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

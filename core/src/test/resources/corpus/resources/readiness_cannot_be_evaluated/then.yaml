@@ -22,4 +22,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of db: WaitsForResource — Resource db waits for these resources to be ready: data (spec.resources[data].readiness.expression cannot be evaluated: undeclared reference to 'objekt' (in container '') at character 1; correct it: what comes after data waits)."
+advice:
+  - Correct the expression — kubectl edit rg orders-db -n shop
 look again: 2s

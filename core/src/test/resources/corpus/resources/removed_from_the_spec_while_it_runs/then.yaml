@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start: UnknownResource — exporter-0 on n202 belongs to resource exporter, which is not listed in spec.resources. Add the resource there, or delete the pod."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: on the next event

@@ -19,4 +19,6 @@ in doubt:
   - "db-a on n202, settled by StopProof, NodeFenced, OutOfService, Attested"
 not done:
   - "Start: EvidenceMissing — There is no proof yet that db-a on n202 stopped."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

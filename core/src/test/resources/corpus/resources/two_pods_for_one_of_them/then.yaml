@@ -18,4 +18,8 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of exporter: SeveralPods — exporter-a, exporter-b are waiting at the scheduling gate, but only one pod may start. Scale the workload down to one replica."
+advice:
+  - Scale the workload down to one replica — kubectl -n shop edit StatefulSet db
+  - Scale the workload down to one replica — kubectl -n shop edit Deployment exporter
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

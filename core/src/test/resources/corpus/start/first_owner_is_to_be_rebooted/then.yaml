@@ -23,4 +23,6 @@ votes:
   n214: "missing, IMPOSSIBLE NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
 not done:
   - "Start on n202: Remediation — Node n202 is about to be rebooted or powered off by SelfNodeRemediation medik8s/n202-x7k2p. It becomes eligible again once that object is deleted."
+advice:
+  - Repair n214 — kubectl describe node n214
 look again: 15s

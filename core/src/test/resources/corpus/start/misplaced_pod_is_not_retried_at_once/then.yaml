@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of main: StartLoop — db-0 was scheduled on n214 although Quorate had pinned it to n202. Check for a policy or webhook that rewrites spec.affinity.nodeAffinity, and for a scheduler that ignores matchFields. The next pod starts at 2026-11-23T12:00:04Z."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 4s

@@ -17,4 +17,7 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of main: StartLoop — db-0 was scheduled on n214 although Quorate had pinned it to n202. Check for a policy or webhook that rewrites spec.affinity.nodeAffinity, and for a scheduler that ignores matchFields. The next pod starts at 2026-11-23T12:00:39Z."
+advice:
+  - "Find out why the pods stop, and fix the cause — kubectl -n shop events --for pod/db-0"
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

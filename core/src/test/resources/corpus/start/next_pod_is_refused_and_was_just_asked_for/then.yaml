@@ -16,4 +16,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of main: PodRefused — The API server rejects the next pod of Deployment db (exceeded quota). Fix the cause; the pod is then created automatically."
+advice:
+  - "Correct the pod template, or the rule or quota that rejects it — kubectl -n shop events --types=Warning"
 look again: 15s

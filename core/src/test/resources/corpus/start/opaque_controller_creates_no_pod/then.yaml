@@ -16,4 +16,7 @@ votes:
   n3: "counted, READY Eligible"
 not done:
   - "Start of main: Waiting — The group is waiting for Rollout.argoproj.io db to create its next pod."
+advice:
+  - Make Rollout.argoproj.io db create its pod — kubectl -n shop describe Rollout.argoproj.io db
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

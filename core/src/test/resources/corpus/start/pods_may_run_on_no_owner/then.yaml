@@ -20,4 +20,8 @@ not done:
   - "Start on n202: NotSchedulable — The group's pods cannot be scheduled on n202 (lacks the label disk=ssd)."
   - "Start on n208: NotSchedulable — The group's pods cannot be scheduled on n208 (lacks the label disk=ssd)."
   - "Start on n214: NodeSilent — Node n214 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - "Make sure that n202 suits the pod, or add such a node to spec.nodes — kubectl describe node n202"
+  - "Make sure that n208 suits the pod, or add such a node to spec.nodes — kubectl describe node n208"
+  - Repair n214 — kubectl describe node n214
 look again: 15s

@@ -16,4 +16,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of main: Waiting — The group is waiting for StatefulSet db to create its next pod. db-0 has stopped, but its Pod object is kept by the finalizer example.com/backup. Make sure that the finalizer is removed."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of main: StartLoop — Several pods in a row have stopped on n202 before they became ready. To see why, run `kubectl -n shop events --for pod/db-0`. The next pod starts at 2026-11-23T12:00:04Z."
+advice:
+  - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 4s

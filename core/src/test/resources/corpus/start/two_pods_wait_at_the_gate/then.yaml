@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start of main: SeveralPods — db-a, db-b are waiting at the scheduling gate, but only one pod may start. Scale the workload down to one replica."
+advice:
+  - Scale the workload down to one replica — kubectl -n shop edit Deployment db
 look again: 15s

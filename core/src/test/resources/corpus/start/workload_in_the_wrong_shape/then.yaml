@@ -17,4 +17,6 @@ votes:
   n214: "counted, READY Eligible"
 not done:
   - "Start: InvalidWorkload — Deployment db: spec.strategy.type is RollingUpdate. set it to Recreate"
+advice:
+  - "Make the change that the message asks for, at its source if Helm or GitOps manages it — kubectl -n shop get statefulsets,deployments,jobs,pods"
 look again: 15s

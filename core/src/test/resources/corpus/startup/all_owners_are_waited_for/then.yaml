@@ -18,4 +18,6 @@ votes:
 not done:
   - "Start: Settling — The group waits until 2026-11-23T12:01:00Z for all owners to come online. Missing: n202 (no heartbeats)."
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 15s

@@ -28,4 +28,6 @@ votes:
 not done:
   - "Start on n208: Unproven — Node n208 has not sent a heartbeat (Lease renewal) since the operator began watching. Its boot ID is boot-1."
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-1."
+advice:
+  - Repair n202 — kubectl describe node n202
 look again: 1s

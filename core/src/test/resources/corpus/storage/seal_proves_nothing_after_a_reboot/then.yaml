@@ -4,12 +4,12 @@ active: "nowhere, epoch 1"
 resources:
   - "main: db-0 InDoubt"
 conditions:
-  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (no heartbeats). Node n202 was declared down at 2026-11-23T11:59:00Z. Power off n202. Make sure that the machine is off, then run `kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n202 --boot-id boot-2`. Once the stop is proven, the group starts on n208."
+  Ready: "FALSE FenceNeeded — db-0 may still be running on n202 (no heartbeats). Node n202 was declared down at 2026-11-23T11:59:00Z. Power off n202. Make sure that the machine is off, then run `kubectl quorate confirm-stopped n202 --boot-id boot-2` or `kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`. Once the stop is proven, the group starts on n208."
   Quorate: "TRUE Majority — The group has 2 of 3 owners online and needs 2. Missing: n202 (no heartbeats)."
   Active: "FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats). Node n202 was declared down at 2026-11-23T11:59:00Z. Once the stop is proven, the group starts on n208."
   Exclusive: FALSE EvidenceMissing — db-0 may still be running on n202 (no heartbeats).
   Suspended: FALSE Quorate
-  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (no heartbeats). Node n202 was declared down at 2026-11-23T11:59:00Z. Power off n202. Make sure that the machine is off, then run `kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or `kubectl quorate confirm-stopped n202 --boot-id boot-2`. Once the stop is proven, the group starts on n208."
+  Stalled: "TRUE FenceNeeded — db-0 may still be running on n202 (no heartbeats). Node n202 was declared down at 2026-11-23T11:59:00Z. Power off n202. Make sure that the machine is off, then run `kubectl quorate confirm-stopped n202 --boot-id boot-2` or `kubectl taint node n202 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`. Once the stop is proven, the group starts on n208."
   ReadyToFailOver: FALSE NotActive — The group starts next on n208.
 votes:
   n202: "missing, IMPOSSIBLE NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-2."
@@ -20,4 +20,7 @@ in doubt:
 not done:
   - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
   - "Start on n202: NodeSilent — Node n202 sends no heartbeats (Lease renewals). Its boot ID is boot-2."
+advice:
+  - Only after you have verified that n202 is powered off — kubectl quorate confirm-stopped n202 --boot-id boot-2
+  - Repair n202 — kubectl describe node n202
 look again: 15s

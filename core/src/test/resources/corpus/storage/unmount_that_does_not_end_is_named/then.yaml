@@ -19,4 +19,6 @@ in doubt:
   - "db-0 on n202, settled by StopProof, NodeFenced, OutOfService, Attested, SelfFenced"
 not done:
   - "Start: EvidenceMissing — There is no proof yet that db-0 on n202 stopped."
+advice:
+  - "Repair the kubelet and the volumes of n202, or power it off — kubectl describe node n202"
 look again: 15s

@@ -11,6 +11,7 @@ import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.api.v1alpha1.ResourceStatus;
 import io.quorate.api.v1alpha1.RunPolicy;
 import io.quorate.core.reason.Reason;
+import io.quorate.core.reason.Remedy;
 import io.quorate.port.objects.Unreadable;
 import java.util.Comparator;
 import java.util.List;
@@ -23,14 +24,15 @@ import java.util.stream.Stream;
  *
  * @param state one word: Active, Stalled, Suspended, Paused, Stopped, Idle, New, Unreadable, or the reason why it is not Ready
  * @param stale whether the status predates the current spec
+ * @param running whether the workload is ready on the active node. Otherwise that node only holds the claim
  * @param activeNode an empty text if there is none, as for {@code nextNode}
  * @param failover the condition {@code ReadyToFailOver}
  * @param advice what would help, the most urgent first
  */
 public record GroupView(String namespace, String name, Health health, String state, Finding ready, Finding failover,
-        boolean stale, String activeNode, String nextNode,
+        boolean stale, boolean running, String activeNode, String nextNode,
         long epoch, String votes, List<OwnerStatus> owners, List<ResourceStatus> resources, List<InDoubt> inDoubt,
-        List<HeldPod> heldPods, List<HistoryEntry> history, List<Advice> advice) {
+        List<HeldPod> heldPods, List<HistoryEntry> history, List<Remedy> advice) {
 
     public static final Comparator<GroupView> PROBLEMS_FIRST = Comparator.comparing(GroupView::health)
             .thenComparing(GroupView::namespace).thenComparing(GroupView::name);
@@ -86,11 +88,18 @@ public record GroupView(String namespace, String name, Health health, String sta
                                 : failover.holds() ? Health.Ready : Health.AtRisk;
         return new GroupView(namespace, name, health, state, ready, failover,
                 !Objects.equals(status.observedGeneration(), generation),
-                orEmpty(status.activeNode()), orEmpty(status.nextNode()),
+                Finding.of(status.conditions(), "Active").holds(), orEmpty(status.activeNode()),
+                orEmpty(status.nextNode()),
                 Objects.requireNonNullElse(status.epoch(), 0L),
                 status.quorum() == null ? "" : status.quorum().summary(), orEmpty(status.owners()),
                 orEmpty(status.resources()), orEmpty(status.inDoubt()),
-                orEmpty(status.heldPods()), orEmpty(status.history()), Advice.of(namespace, name, run, status, health));
+                orEmpty(status.heldPods()), orEmpty(status.history()),
+                advice(status).orElseGet(() -> FallbackAdvice.of(namespace, name, run, status, health)));
+    }
+
+    private static Optional<List<Remedy>> advice(ResourceGroupStatus status) {
+        return Optional.ofNullable(status.advice())
+                .map(all -> all.stream().map(step -> new Remedy(step.text(), step.command())).toList());
     }
 
     private static String state(Optional<RunPolicy> run, ResourceGroupStatus status, Finding ready) {

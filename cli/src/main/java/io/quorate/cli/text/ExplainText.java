@@ -4,10 +4,10 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.OwnerStatus;
 import io.quorate.api.v1alpha1.Relocation;
-import io.quorate.cli.model.Advice;
 import io.quorate.cli.model.GroupView;
 import io.quorate.cli.text.Terminal.Style;
 import io.quorate.core.reason.Reason;
+import io.quorate.core.reason.Remedy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -69,7 +69,8 @@ public record ExplainText(Terminal terminal) {
                     };
         }
         return group.name() + switch (group.health()) {
-            case NeedsPerson -> " needs a person (" + group.ready().reason() + ").";
+            case NeedsPerson -> (group.running() ? " runs, but" : " is down, and") + " needs a person ("
+                    + group.ready().reason() + ").";
             case Idle -> " runs nothing now (" + group.ready().reason() + ").";
             case NotReady, AtRisk,
                     Ready ->
@@ -86,7 +87,7 @@ public record ExplainText(Terminal terminal) {
         var table = new Table(List.of("OWNER", "VOTE", "TAKES OVER", "WHY"));
         for (var owner : group.owners()) {
             var role = owner.node().equals(group.activeNode())
-                    ? "active"
+                    ? group.running() ? "active" : "claimed"
                     : owner.node().equals(group.nextNode())
                             ? "next"
                             : owner.takeOver() == OwnerStatus.TakeOver.Ready ? "yes" : "no";
@@ -110,7 +111,7 @@ public record ExplainText(Terminal terminal) {
         }
     }
 
-    public void printAdvice(List<Advice> steps) {
+    public void printAdvice(List<Remedy> steps) {
         if (!steps.isEmpty()) {
             terminal.println("");
             terminal.println(Style.BOLD, "What would help:");

@@ -61,7 +61,7 @@ public record StatusText(Terminal terminal, boolean wide) {
 
     private Table table(List<GroupView> groups) {
         var header = new ArrayList<>(
-                List.of("GROUP", "STATE", "VOTES", "OWNERS (* active, > next, ! lost)", "FAILOVER"));
+                List.of("GROUP", "STATE", "VOTES", "OWNERS (* active, ~ claimed, > next, ! lost)", "FAILOVER"));
         if (wide) {
             header.addAll(List.of("EPOCH", "MESSAGE"));
         }
@@ -72,12 +72,15 @@ public record StatusText(Terminal terminal, boolean wide) {
 
     private List<String> row(GroupView group) {
         var owners = group.owners().stream()
-                .map(owner -> (owner.node().equals(group.activeNode()) ? "*" : "")
+                .map(owner -> activeMark(group, owner)
                         + (owner.node().equals(group.nextNode()) ? ">" : "")
                         + (owner.vote() == OwnerStatus.Vote.Missing ? "!" : "") + owner.node())
                 .collect(Collectors.joining(" "));
         var row = new ArrayList<>(
-                List.of(group.key(), group.state() + (group.stale() && !group.state().equals("New") ? " (stale)" : ""),
+                List.of(group.key(),
+                        group.state()
+                                + (group.health() != Health.NeedsPerson ? "" : group.running() ? ", running" : ", down")
+                                + (group.stale() && !group.state().equals("New") ? " (stale)" : ""),
                         group.votes(), owners,
                         switch (group.health()) {
                             case NeedsPerson -> group.ready().reason();
@@ -90,6 +93,13 @@ public record StatusText(Terminal terminal, boolean wide) {
                     (group.ready().hasReason(Reason.Active) ? group.failover() : group.ready()).message()));
         }
         return row;
+    }
+
+    private static String activeMark(GroupView group, OwnerStatus owner) {
+        if (!owner.node().equals(group.activeNode())) {
+            return "";
+        }
+        return group.running() ? "*" : "~";
     }
 
     static Style style(GroupView group) {

@@ -57,14 +57,16 @@ function groupName(key, place) {
   return button(`${place} ${key}`, 'name', () => open({group: key}), element('span', '', `${namespace}/`), name);
 }
 
-const stateOf = group => element('span', `state ${HEALTH[group.health][1]}`, group.state, group.stale && ' (stale)');
+const stateOf = group => element('span', `state ${HEALTH[group.health][1]}`, group.state,
+  group.health === 'NeedsPerson' && (group.running ? ', running' : ', down'), group.stale && ' (stale)');
 
 /** Returns what an owner is to its group: a label, and the classes that colour it. */
 function role(group, owner) {
   const active = owner.node === group.activeNode;
   if (owner.reason === 'Unproven') return ['no heartbeat yet', 'neutral'];
-  if (owner.vote === 'Missing') return active ? ['active, lost', 'bad solid'] : ['lost', 'bad'];
-  if (active) return ['active', 'good solid'];
+  if (owner.vote === 'Missing') return active ? ['claimed, lost', 'bad solid'] : ['lost', 'bad'];
+  if (active && group.running) return ['active', 'good solid'];
+  if (active) return [owner.reason === 'Claimed' ? 'claimed' : `claimed, ${words(owner.reason)}`, group.health === 'Idle' ? 'neutral' : 'warning'];
   if (owner.node === group.nextNode) return ['next', 'next'];
   if (owner.takeOver === 'Ready') return ['standby', 'neutral'];
   return [words(owner.reason), owner.reason === 'VotesOnly' ? 'neutral' : 'warning'];
@@ -146,6 +148,7 @@ function ownersCell(group) {
 }
 
 function failoverCell(group) {
+  if (group.health === 'NeedsPerson') return element('td', 'muted', element('span', 'chip bad', words(group.ready.reason)));
   if (group.failover.status === 'True') return element('td', 'muted', 'ready');
   return element('td', 'muted', group.health === 'AtRisk' ? element('span', 'chip warning', words(group.failover.reason)) : '–');
 }

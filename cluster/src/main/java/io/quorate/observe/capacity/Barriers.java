@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
+import io.quorate.core.state.Barrier;
 import io.quorate.observe.node.Nodes;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -33,16 +35,24 @@ public final class Barriers {
      * @param pods of the group
      * @param volumes by name, where the volumes that they use can be reached from
      */
-    static List<String> of(Node node, List<Pod> pods, Map<String, NodeSelector> volumes) {
+    static List<Barrier> of(Node node, List<Pod> pods, Map<String, NodeSelector> volumes) {
         var labels = Optional.ofNullable(node.getMetadata().getLabels()).orElse(Map.of());
-        var barriers = new LinkedHashSet<String>();
+        var barriers = new LinkedHashSet<Barrier>();
         pods.forEach(p -> taints(node, p, Barriers::stays).forEach(barriers::add));
         pods.forEach(p -> selector(labels, p.getSpec()).forEach(barriers::add));
         pods.forEach(p -> topologySpread(labels, p.getSpec()).forEach(barriers::add));
         pods.stream().flatMap(p -> NodeTerms.withoutPin(p).stream()).filter(terms -> !terms.match(node))
-                .forEach(terms -> barriers.add("the node does not match the pod's nodeAffinity: " + terms.describe()));
-        volumes.entrySet().stream().filter(v -> !NodeTerms.of(v.getValue()).match(node)).map(Map.Entry::getKey).sorted()
-                .forEach(v -> barriers.add("volume " + v + " is not accessible from the node"));
+                .forEach(terms -> barriers
+                        .add(new Barrier("the node does not match the pod's nodeAffinity: " + terms.describe(),
+                                "matches " + terms.describe(), true)));
+        new TreeMap<>(volumes).forEach((volume, selector) -> {
+            var terms = NodeTerms.of(selector);
+            if (!terms.match(node)) {
+                barriers.add(new Barrier(
+                        "volume " + volume + " is accessible only from nodes that match " + terms.describe(),
+                        "matches " + terms.describe(), true));
+            }
+        });
         return List.copyOf(barriers);
     }
 
@@ -55,7 +65,7 @@ public final class Barriers {
     }
 
     /** Claims whose volume is to be made on another node: the scheduler takes the pod nowhere else until then. */
-    static Stream<String> promised(Node node, List<PersistentVolumeClaim> claims) {
+    static Stream<Barrier> promised(Node node, List<PersistentVolumeClaim> claims) {
         return claims.stream().filter(c -> blank(c.getSpec().getVolumeName())).flatMap(c -> Optional
                 .ofNullable(c.getMetadata().getAnnotations()).map(a -> a.get(SELECTED_NODE)).stream()
                 .filter(n -> !n.equals(node.getMetadata().getName())).map(n -> "PersistentVolumeClaim "
@@ -63,11 +73,12 @@ public final class Barriers {
                         + " is assigned to node " + n + " and has no volume yet; if " + n + " does not come back,"
                         + " remove the assignment: kubectl -n " + c.getMetadata().getNamespace() + " annotate pvc "
                         + c.getMetadata().getName() + " " + SELECTED_NODE + "-"))
-                .distinct().sorted();
+                .distinct().sorted()
+                .map(why -> new Barrier(why, "can use the claims of the pod", true));
     }
 
     /** Taints that one of the pods does not tolerate, and that usually go by themselves. */
-    static List<String> taints(Node node, List<Pod> pods) {
+    static List<Barrier> taints(Node node, List<Pod> pods) {
         return pods.stream().flatMap(p -> taints(node, p, t -> !stays(t))).distinct().toList();
     }
 
@@ -83,10 +94,11 @@ public final class Barriers {
                 .map(Barriers::describe).distinct().toList();
     }
 
-    private static Stream<String> taints(Node node, Pod pod, Predicate<Taint> which) {
+    private static Stream<Barrier> taints(Node node, Pod pod, Predicate<Taint> which) {
         return untolerated(node, pod).filter(which)
                 .filter(t -> KEEP_OFF.stream().anyMatch(e -> e.equals(t.getEffect())))
-                .map(t -> "taint " + describe(t) + " is not tolerated");
+                .map(t -> new Barrier("taint " + describe(t) + " is not tolerated",
+                        "does not have the taint " + describe(t), stays(t)));
     }
 
     private static Stream<Taint> untolerated(Node node, Pod pod) {
@@ -109,17 +121,22 @@ public final class Barriers {
         };
     }
 
-    private static Stream<String> selector(Map<String, String> labels, PodSpec spec) {
+    private static Stream<Barrier> selector(Map<String, String> labels, PodSpec spec) {
         return Optional.ofNullable(spec.getNodeSelector()).orElse(Map.of()).entrySet().stream()
                 .filter(e -> !e.getValue().equals(labels.get(e.getKey()))).map(e -> e.getKey() + "=" + e.getValue())
-                .sorted().map(e -> "the node lacks the label " + e + ", which the pod's nodeSelector requires");
+                .sorted().map(label -> missingLabel(label, "nodeSelector requires"));
     }
 
-    private static Stream<String> topologySpread(Map<String, String> labels, PodSpec spec) {
+    private static Barrier missingLabel(String label, String rule) {
+        return new Barrier("the node lacks the label " + label + ", which the pod's " + rule, "has the label " + label,
+                true);
+    }
+
+    private static Stream<Barrier> topologySpread(Map<String, String> labels, PodSpec spec) {
         return spec.getTopologySpreadConstraints().stream()
                 .filter(c -> "DoNotSchedule".equals(c.getWhenUnsatisfiable()))
                 .map(TopologySpreadConstraint::getTopologyKey).filter(key -> !labels.containsKey(key))
-                .map(key -> "the node lacks the label " + key + ", which the pod's topologySpreadConstraints require");
+                .map(key -> missingLabel(key, "topologySpreadConstraints require"));
     }
 
     private static boolean blank(String text) { return text == null || text.isEmpty(); }

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.spec.FailoverPolicy;
+import io.quorate.core.state.Barrier;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.observe.workload.PodRequests;
 import io.quorate.port.ApiReader;
@@ -64,8 +65,12 @@ public final class RoomReading {
 
         /** Returns whether the node's labels and taints admit the pods, and it can reach their volumes. Makes no request. */
         public boolean suits(Node node) {
-            return Barriers.of(node, pods, volumes).isEmpty() && Barriers.promised(node, claims).findAny().isEmpty()
-                    && Barriers.taints(node, pods).isEmpty();
+            return barriers(node).isEmpty();
+        }
+
+        private List<Barrier> barriers(Node node) {
+            return Stream.of(Barriers.of(node, pods, volumes).stream(), Barriers.promised(node, claims),
+                    Barriers.taints(node, pods).stream()).flatMap(barriers -> barriers).toList();
         }
 
         /** What the node has for it. */
@@ -79,19 +84,17 @@ public final class RoomReading {
         }
 
         private ObservedNode.Room on(Node node, Optional<NodeRecord> record, Supplier<List<NodeLoads.Load>> load) {
-            var barriers = Stream.concat(Barriers.of(node, pods, volumes).stream(), Barriers.promised(node, claims))
-                    .toList();
-            var taints = Barriers.taints(node, pods);
+            var barriers = barriers(node);
             var softTaints = Barriers.softTaints(node, pods);
             if (asked.isEmpty() && declared.failover().kind() != FailoverPolicy.Kind.LEAST_LOADED) {
-                return new ObservedNode.Room(Map.of(), 0, barriers, taints, softTaints);
+                return new ObservedNode.Room(Map.of(), 0, barriers, softTaints);
             }
             var all = PodRequests.thousandths(node.getStatus() == null ? null : node.getStatus().getAllocatable());
             var used = used(load.get(), record);
             var free = new TreeMap<String, Long>();
             asked.forEach(what -> free.put(what,
                     Math.max(0, all.getOrDefault(what, 0L) - used.getOrDefault(what, 0L))));
-            return new ObservedNode.Room(free, load(all, used), barriers, taints, softTaints);
+            return new ObservedNode.Room(free, load(all, used), barriers, softTaints);
         }
 
         /** What everybody else counts on there: groups what was allotted to them, or what their pods ask if more. */

@@ -313,8 +313,8 @@ public final class WorkloadReading {
 
     private static Found found(Controller controller, Optional<String> problem, Optional<String> revision,
             LabelSelector selector, Optional<String> kept) {
-        var workload = problem.<Workload>map(p -> new Workload.Invalid(List.of(p)))
-                .orElse(new Workload.Valid(controller.kind(), controller.name()));
+        var named = new Workload.Valid(controller.kind(), controller.name());
+        var workload = problem.<Workload>map(p -> new Workload.Invalid(List.of(p), Optional.of(named))).orElse(named);
         return new Found(workload, problem.isPresent() ? Optional.empty() : revision, Optional
                 .ofNullable(selector).map(LabelSelector::getMatchLabels).map(labels -> new Maker(controller, labels)),
                 problem.isPresent() ? Optional.empty() : kept, Map.of());

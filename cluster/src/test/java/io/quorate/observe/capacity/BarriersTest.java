@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.quorate.core.state.Barrier;
 import io.quorate.fixture.Manifests;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +122,9 @@ class BarriersTest {
                 """, NodeSelector.class);
 
         assertThat(Barriers.of(node(NO_TAINT), List.of(), Map.of("disk", from)))
-                .containsExactly("volume disk is not accessible from the node");
+                .containsExactly(
+                        new Barrier("volume disk is accessible only from nodes that match kubernetes.io/hostname=w2",
+                                "matches kubernetes.io/hostname=w2", true));
     }
 
     @ParameterizedTest
@@ -138,7 +141,7 @@ class BarriersTest {
     private static void assertBarrier(Node node, Pod pod, String expected) {
         var pods = List.of(pod, pod);
         assertThat(Stream.concat(Barriers.taints(node, pods).stream(), Barriers.of(node, pods, Map.of()).stream())
-                .toList()).isEqualTo(expected == null ? List.of() : List.of(expected));
+                .map(Barrier::why).toList()).isEqualTo(expected == null ? List.of() : List.of(expected));
     }
 
     private static String required(String terms) {

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.core.record.Allocation;
 import io.quorate.core.record.NodeRecord;
+import io.quorate.core.state.Barrier;
 import io.quorate.core.state.ObservedNode.Room;
 import io.quorate.fixture.Manifests;
 import io.quorate.observe.policy.Declarations;
@@ -144,7 +145,8 @@ class RoomReadingTest {
                 spec: {}
                 """, PersistentVolumeClaim.class));
 
-        assertThat(room(List.of()).barriers()).containsExactly("volume disk is not accessible from the node",
+        assertThat(room(List.of()).barriers()).extracting(Barrier::why).containsExactly(
+                "volume disk is accessible only from nodes that match kubernetes.io/hostname=w2",
                 "PersistentVolumeClaim later is assigned to node w2 and has no volume yet; if w2 does not come back,"
                         + " remove the assignment: kubectl -n"
                         + " shop annotate pvc later volume.kubernetes.io/selected-node-");

@@ -2,6 +2,7 @@ package io.quorate.core.fence;
 
 import io.quorate.core.fence.FenceState.Presence;
 import io.quorate.core.fence.FenceState.Verdict;
+import io.quorate.core.reason.Remedy;
 import java.util.Optional;
 
 /**
@@ -23,8 +24,12 @@ public enum FenceTaint {
 
     /** What a person does about it where the node is heard of in the boot that was fenced. */
     public static String byHand(String node) {
-        return "Make sure that the machine was powered off, then run `kubectl taint node " + node
-                + " node.kubernetes.io/out-of-service-`.";
+        return "Make sure that the machine was powered off, then run " + removal(node).quoted() + ".";
+    }
+
+    public static Remedy removal(String node) {
+        return new Remedy("Only after you have verified that " + node + " was powered off, remove its taint",
+                "kubectl taint node " + node + " node.kubernetes.io/out-of-service-");
     }
 
     public static FenceTaint of(Presence node, Optional<Verdict> verdict, Sight sight) {

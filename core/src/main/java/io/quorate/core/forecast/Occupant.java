@@ -26,7 +26,6 @@ record Occupant(String node, Allocation allocation) {
         var room = target.room();
         var free = new HashMap<>(room.free());
         free.replaceAll((resource, amount) -> amount + sign * allocation.requests().getOrDefault(resource, 0L));
-        return new ObservedNode.Room(free, room.load(), room.barriers(), room.taints(), room.softTaints(),
-                room.listedBy());
+        return room.withFree(free);
     }
 }

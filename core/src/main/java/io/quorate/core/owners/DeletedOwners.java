@@ -1,8 +1,11 @@
 package io.quorate.core.owners;
 
+import io.quorate.core.reason.Reason;
+import io.quorate.core.reason.Remedy;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.state.ObservedNode;
+import io.quorate.core.step.Refusal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,28 +52,29 @@ public final class DeletedOwners {
                                 : ", which do not exist. Replace them with existing nodes."));
     }
 
-    /**
-     * Returns the advice with a {@code kubectl} command if the group could not reach quorum even with all remaining
-     * owners online.
-     */
-    public static Optional<String> remedyIfQuorumImpossible(Situation s) {
+    /** Returns why the group could not reach quorum even with all remaining owners online, if that is so. */
+    public static Optional<Refusal> quorumImpossible(Situation s) {
         if (!s.quorum().no()) {
             return Optional.empty();
         }
         var deleted = deletedOwners(s);
-        return deleted.isEmpty() || !Quorum.of(s.state(), s.declared().nodes(), n -> !deleted.contains(n)).no()
-                ? Optional.empty()
-                : remedy(s).map(r -> s.declared().pool().isPresent()
-                        ? r
-                        : r + " Run `kubectl -n " + s.declared().namespace() + " patch rg "
-                                + s.declared().name() + " --type=merge -p '{\"spec\":{\"nodes\":"
-                                + placeholders(s.declared().hosts(), deleted)
-                                + (s.declared().quorum().voters().isEmpty()
-                                        ? ""
-                                        : ",\"quorum\":{\"voters\":"
-                                                + placeholders(s.declared().quorum().voters(), deleted)
-                                                + "}")
-                                + "}}'` with a node name in place of each NODE.");
+        if (deleted.isEmpty() || !Quorum.of(s.state(), s.declared().nodes(), n -> !deleted.contains(n)).no()) {
+            return Optional.empty();
+        }
+        var steps = s.declared().pool().isPresent() ? List.<Remedy>of() : List.of(replace(s, deleted));
+        return remedy(s).map(r -> Refusal.of("Start", Reason.OwnersGone, "Quorum cannot be restored automatically. " + r
+                + steps.stream().map(step -> " Run " + step.quoted() + " with a node name in place of each NODE.")
+                        .collect(Collectors.joining()))
+                .advising(steps));
+    }
+
+    private static Remedy replace(Situation s, List<String> deleted) {
+        var voters = s.declared().quorum().voters();
+        return new Remedy("Replace the deleted nodes, with a node name in place of each NODE",
+                s.declared().kubectl().run("patch rg " + s.declared().name() + " --type=merge -p '{\"spec\":{\"nodes\":"
+                        + placeholders(s.declared().hosts(), deleted)
+                        + (voters.isEmpty() ? "" : ",\"quorum\":{\"voters\":" + placeholders(voters, deleted) + "}")
+                        + "}}'"));
     }
 
     private static String placeholders(List<String> nodes, List<String> deleted) {

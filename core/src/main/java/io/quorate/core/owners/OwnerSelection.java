@@ -46,6 +46,14 @@ public final class OwnerSelection {
                 && !(s.state().recorded() instanceof Recorded.Unreadable);
     }
 
+    /** Returns how many more nodes the pool needs for a full list of owners that exist and match the selector. */
+    public static int shortage(Situation s) {
+        var pool = s.state().surroundings().pool().nodes();
+        var staying = Lists.filter(s.list(),
+                node -> pool.containsKey(node) && pool.get(node).matches() && !pool.get(node).leaving());
+        return Math.max(0, count(s) - staying.size() - OwnerCandidates.of(s.state(), s.list()).size());
+    }
+
     /** Returns the first proposal that is safe now. */
     public static Optional<Proposal> next(Situation s) {
         return applies(s) ? Lists.find(proposals(s), proposal -> obstacle(s, proposal).isEmpty()) : Optional.empty();

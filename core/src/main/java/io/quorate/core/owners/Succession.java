@@ -188,12 +188,11 @@ public final class Succession {
 
     /** Why the scheduler would refuse the node. */
     public static Optional<Refusal> barrier(ObservedNode node) {
-        var room = node.room();
-        return Lists.find(room.barriers(), b -> true)
-                .map(b -> Refusal.on(node.name(), Reason.NotSchedulable, unschedulable(node, b)))
-                .or(() -> Lists.find(room.taints(), t -> true)
-                        .map(t -> Refusal.passing("Start on " + node.name(), Reason.NotSchedulable,
-                                unschedulable(node, t))));
+        return Lists.find(node.room().barriers(), _ -> true)
+                .map(b -> b.lasting()
+                        ? Refusal.on(node.name(), Reason.NotSchedulable, unschedulable(node, b.why()))
+                        : Refusal.passing("Start on " + node.name(), Reason.NotSchedulable,
+                                unschedulable(node, b.why())));
     }
 
     private static String unschedulable(ObservedNode node, String why) {

@@ -62,7 +62,7 @@ public record Vacancy(String node, Cause cause) {
     /** Labels and volumes rarely change. Taints and free capacity do, so they count only while no owner can take over. */
     private static boolean isUseless(Situation s, Owner owner) {
         return OBSTACLES.contains(owner.reason())
-                && (!s.state().node(owner.node()).room().barriers().isEmpty() || s.successor().isEmpty());
+                && (s.state().node(owner.node()).room().hasLastingBarrier() || s.successor().isEmpty());
     }
 
     /** Returns when an owner that is down becomes a vacancy. */

@@ -54,7 +54,13 @@ public sealed interface Workload {
     record Refused(Valid workload, String why, Instant since, Instant woken) implements Workload {}
 
     /** Not in that shape; each problem names the object, the field, and the remedy. */
-    record Invalid(List<String> problems) implements Workload {
+    record Invalid(List<String> problems, Optional<Valid> object) implements Workload {
+
+        /** For problems that no edit of a single workload solves. */
+        public Invalid(List<String> problems) {
+            this(problems, Optional.empty());
+        }
+
         public Invalid {
             problems = List.copyOf(problems);
         }

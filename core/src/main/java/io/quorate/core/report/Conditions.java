@@ -58,15 +58,16 @@ final class Conditions {
     private final List<Shown> shown;
     private final Optional<Refusal> stall;
 
-    private Conditions(Situation s, List<Doubt> doubts, List<Shown> shown) {
+    private Conditions(Situation s, List<Doubt> doubts, List<Shown> shown, Optional<Refusal> stall) {
         this.s = s;
         this.doubts = doubts;
         this.shown = shown;
-        this.stall = StalledCondition.of(s, doubts);
+        this.stall = stall;
     }
 
-    static List<Condition> of(Situation s, List<Doubt> doubts, List<Shown> shown, Condition readyToFailOver) {
-        return new Conditions(s, doubts, shown).all(readyToFailOver);
+    static List<Condition> of(Situation s, List<Doubt> doubts, List<Shown> shown, Optional<Refusal> stall,
+            Condition readyToFailOver) {
+        return new Conditions(s, doubts, shown, stall).all(readyToFailOver);
     }
 
     private List<Condition> all(Condition readyToFailOver) {
@@ -405,7 +406,7 @@ final class Conditions {
 
     /** Owners that do not exist any more bring no quorum back. */
     private String resumes() {
-        return DeletedOwners.remedyIfQuorumImpossible(s).isPresent()
+        return DeletedOwners.quorumImpossible(s).isPresent()
                 ? "The group resumes once enough of its owners exist."
                 : "The group resumes automatically when quorum is restored.";
     }

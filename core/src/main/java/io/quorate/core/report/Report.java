@@ -1,11 +1,13 @@
 package io.quorate.core.report;
 
+import io.quorate.core.advice.Advice;
 import io.quorate.core.owners.Owner;
 import io.quorate.core.owners.Quorum;
 import io.quorate.core.owners.Relocations;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.proof.Settlement;
 import io.quorate.core.reason.Reason;
+import io.quorate.core.reason.Remedy;
 import io.quorate.core.record.Avoidance;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Decision;
@@ -34,10 +36,12 @@ import java.util.Optional;
  * @param asked how each relocation stands
  * @param nextNode the owner on which the group would start now if it left its node, or on which it is about to start
  * @param heldPods the gated pods that the group never starts
+ * @param advice what a user can do, the most urgent first
  */
 public record Report(Optional<String> activeNode, long epoch, Quorum quorum, List<Owner> owners,
         List<Avoidance> avoided, List<Shown> resources, List<Doubt> doubts, List<Asked> asked, List<Decision> history,
-        Optional<Recovery> recovery, List<Condition> conditions, Optional<String> nextNode, List<HeldPod> heldPods) {
+        Optional<Recovery> recovery, List<Condition> conditions, Optional<String> nextNode, List<HeldPod> heldPods,
+        List<Remedy> advice) {
 
     /** A resource, its instance if it has one, and its state in one word of the API. */
     public record Shown(String resource, State state, String pod, String podUid, String reason, String message) {}
@@ -77,11 +81,17 @@ public record Report(Optional<String> activeNode, long epoch, Quorum quorum, Lis
         history = List.copyOf(history);
         conditions = List.copyOf(conditions);
         heldPods = List.copyOf(heldPods);
+        advice = List.copyOf(advice);
     }
 
     public Report withConditions(List<Condition> next) {
         return new Report(activeNode, epoch, quorum, owners, avoided, resources, doubts, asked, history, recovery, next,
-                nextNode, heldPods);
+                nextNode, heldPods, advice);
+    }
+
+    public Report withAdvice(List<Remedy> next) {
+        return new Report(activeNode, epoch, quorum, owners, avoided, resources, doubts, asked, history, recovery,
+                conditions, nextNode, heldPods, next);
     }
 
     /** The condition of this type. */
@@ -101,14 +111,23 @@ public record Report(Optional<String> activeNode, long epoch, Quorum quorum, Lis
         var shown = new ArrayList<Shown>();
         s.declared().resources().forEach(r -> shown(s, r).ifPresent(shown::add));
         var failover = ReadyToFailOver.of(s);
-        var conditions = Conditions.of(s, doubts, shown, failover.condition());
+        var stall = StalledCondition.of(s, doubts);
+        var conditions = Conditions.of(s, doubts, shown, stall, failover.condition());
         // The status is one of the places that keep the epoch from falling: no lost or unreadable record resets it.
         var epoch = Math.max(s.record().epoch(), s.floor());
         return new Report(s.record().held().map(Claim::node), epoch, s.quorum(), s.owners(),
                 avoided(s), shown, doubts,
                 RelocationAnswers.of(s), history(s.record().history()),
                 s.declared().recovery().map(r -> Recovery.of(s.record().history(), r)), conditions, failover.nextNode(),
-                heldPods(s));
+                heldPods(s), advice(s, stall, conditions.getFirst(), failover.condition()));
+    }
+
+    private static List<Remedy> advice(Situation s, Optional<Refusal> stall, Condition ready, Condition failover) {
+        var idle = ready.answer() == Answer.TRUE && ready.reason() != Reason.Active;
+        return Advice.of(s, stall, ready.answer() == Answer.TRUE ? Optional.empty() : Optional.of(ready.reason()),
+                idle || failover.answer() == Answer.TRUE || failover.reason() == Reason.Starting
+                        ? Optional.empty()
+                        : Optional.of(failover.reason()));
     }
 
     /** A change of voters is shown only while it is the latest entry, so that a changing pool does not hide the failovers. */

@@ -1,5 +1,6 @@
 package io.quorate.core.report;
 
+import io.quorate.core.advice.OwnerAdvice;
 import io.quorate.core.owners.DeletedOwners;
 import io.quorate.core.owners.FailureBackoff;
 import io.quorate.core.owners.Owner;
@@ -9,6 +10,7 @@ import io.quorate.core.owners.Situation;
 import io.quorate.core.owners.Unsatisfiable;
 import io.quorate.core.proof.Remedies;
 import io.quorate.core.reason.Reason;
+import io.quorate.core.reason.Remedy;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
@@ -48,20 +50,25 @@ final class StalledCondition {
             return refuse(Reason.RecordUnreadable, why);
         }
         if (s.contradictory() && several(s)) {
+            var delete = new Remedy("Stop each instance but the right one, with its name in place of NAME",
+                    s.declared().kubectl().run("delete pod NAME"));
             return refuse(Reason.Contradiction,
                     "Several instances may be running, and Quorate cannot tell which one is right: "
-                            + Remedies.names(s.record().unsettled()) + ". Stop all but one with `kubectl -n "
-                            + s.declared().namespace() + " delete pod NAME`.");
+                            + Remedies.names(s.record().unsettled()) + ". Stop all but one with " + delete.quoted()
+                            + ".",
+                    List.of(delete));
         }
         if (s.declared().deleting()) {
             return fence(s, doubts).or(() -> StartLoop.stuck(s)).or(() -> window(s));
         }
         if (misplaced(s)) {
+            var ungated = s.record().unsettled(Instance::ungated);
+            var delete = new Remedy("Stop what never passed the gate", s.declared().kubectl()
+                    .run("delete pod " + String.join(" ", ungated.stream().map(Instance::pod).toList())));
             return refuse(Reason.Contradiction,
-                    Remedies.names(s.record().unsettled().stream().filter(Instance::ungated).toList())
-                            + " never passed the scheduling gate and may be running where the group is"
-                            + " not allowed to run. Delete each such pod with `kubectl -n "
-                            + s.declared().namespace() + " delete pod NAME`.");
+                    Remedies.names(ungated) + " never passed the scheduling gate and may be running where the group is"
+                            + " not allowed to run. Delete each such pod with " + delete.quoted() + ".",
+                    List.of(delete));
         }
         return StartBlockers.workload(s)
                 .or(() -> s.state().surroundings().wrong().flatMap(why -> refuse(Reason.InvalidExpression, why)))
@@ -125,15 +132,17 @@ final class StalledCondition {
 
     private static Optional<Refusal> fence(Situation s, List<Doubt> doubts) {
         // One remedy for each node is enough, because it applies to all instances there.
-        var remedies = new LinkedHashMap<String, String>();
+        var remedies = new LinkedHashMap<String, Refusal>();
         for (var doubt : Lists.filter(doubts, d -> StopOutlook.of(s, d.instance()).needsPerson())) {
-            remedies.putIfAbsent(doubt.instance().node(), Remedies.remedy(s, doubt.instance()));
+            remedies.putIfAbsent(doubt.instance().node(), Remedies.of(s, doubt.instance()));
         }
         var waits = s.declared().run() == Declaration.Run.PAUSED || !s.quorum().yes();
         return remedies.isEmpty() || waits && !s.declared().deleting()
                 ? Optional.empty()
                 : refuse(Reason.FenceNeeded, Sentences.join(FailoverProgress.doubts(s, doubts),
-                        String.join(" ", remedies.values()), FailoverProgress.destination(s)));
+                        String.join(" ", remedies.values().stream().map(Refusal::message).toList()),
+                        FailoverProgress.destination(s)),
+                        remedies.values().stream().flatMap(r -> r.remedies().stream()).toList());
     }
 
     /** The group's node is lost, and nothing could follow before somebody changes something. */
@@ -141,7 +150,8 @@ final class StalledCondition {
         return s.record().held().map(Claim::node).filter(s::lost).flatMap(n -> Failover.refusal(s)
                 .filter(Refusal::lasting).filter(r -> r.reason() != Reason.NoEligibleOwner || !endsByItself(s))
                 .flatMap(r -> refuse(r.reason(),
-                        "Node " + n + " has failed, and the group cannot start elsewhere. " + r.message())));
+                        "Node " + n + " has failed, and the group cannot start elsewhere. " + r.message(),
+                        r.remedies())));
     }
 
     /** Another group moves, a node comes up or serves again, or the group is to wait for its node. */
@@ -163,8 +173,7 @@ final class StalledCondition {
     private static Optional<Refusal> gone(Situation s) {
         return s.declared().run() != Declaration.Run.ALWAYS
                 ? Optional.empty()
-                : DeletedOwners.remedyIfQuorumImpossible(s)
-                        .flatMap(r -> refuse(Reason.OwnersGone, "Quorum cannot be restored automatically. " + r));
+                : DeletedOwners.quorumImpossible(s);
     }
 
     /** The labels or volumes of the group's pods exclude every online owner. */
@@ -181,17 +190,18 @@ final class StalledCondition {
                 || Lists.any(s.list(), n -> s.state().standing(n).undecided())) {
             return Optional.empty();
         }
-        var usable = Lists.filter(hosts, o -> s.state().node(o.node()).room().barriers().isEmpty()).stream()
+        var usable = Lists.filter(hosts, o -> !s.state().node(o.node()).room().hasLastingBarrier()).stream()
                 .map(Owner::node).toList();
         return usable.isEmpty() || Lists.any(usable, n -> !s.state().node(n).cordoned())
                 ? Optional.empty()
                 : refuse(s.record().held().isPresent() ? Reason.Cordoned : Reason.NoEligibleOwner,
                         "The group is down because these owners are cordoned, and no other can run it: "
                                 + String.join(", ", usable)
-                                + ". Run `kubectl uncordon " + usable.getFirst() + "`, or "
+                                + ". Run " + OwnerAdvice.uncordon(usable.getFirst()).quoted() + ", or "
                                 + s.declared().pool().map(pool -> "add a node that matches " + pool.selector())
                                         .orElse("add another node to spec.nodes")
-                                + ".");
+                                + ".",
+                        List.of(OwnerAdvice.uncordon(usable.getFirst())));
     }
 
     /** The group has failed wherever it could be; it goes on trying where and when it may. */
@@ -218,6 +228,10 @@ final class StalledCondition {
     }
 
     private static Optional<Refusal> refuse(Reason reason, String message) {
-        return Optional.of(Refusal.of("Stalled", reason, message));
+        return refuse(reason, message, List.of());
+    }
+
+    private static Optional<Refusal> refuse(Reason reason, String message, List<Remedy> remedies) {
+        return Optional.of(Refusal.of("Stalled", reason, message).advising(remedies));
     }
 }

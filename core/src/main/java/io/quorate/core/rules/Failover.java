@@ -48,7 +48,8 @@ public final class Failover {
                 : ClaimReview.inTheWay(s);
         if (inTheWay.isPresent()) {
             return refuse(node, inTheWay.get().reason(),
-                    (owner ? "" : "Node " + node.name() + UNLISTED) + inTheWay.get().message());
+                    (owner ? "" : "Node " + node.name() + UNLISTED) + inTheWay.get().message())
+                    .map(r -> r.advising(inTheWay.get().remedies()));
         }
         return owner ? missingProof(s, node) : Optional.empty();
     }
@@ -81,7 +82,7 @@ public final class Failover {
 
     private static String remedy(Situation s) {
         return s.record().unsettled().stream().filter(i -> !s.revocable(i)).findFirst()
-                .map(i -> Remedies.remedy(s, i)).orElseThrow();
+                .map(i -> Remedies.of(s, i).message()).orElseThrow();
     }
 
     private static Optional<Refusal> refuse(ObservedNode node, Reason reason, String message) {

@@ -2,6 +2,7 @@ package io.quorate.core.rules;
 
 import io.quorate.core.owners.Situation;
 import io.quorate.core.reason.Reason;
+import io.quorate.core.reason.Remedy;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.Sentences;
 import io.quorate.core.record.Workload;
@@ -104,11 +105,17 @@ public final class NextPod {
         return switch (s.state().workload(resource.name())) {
             case Workload.Refused _ -> StartBlockers.blocked(s, resource).filter(b -> b.reason() == Reason.PodRefused);
             case Workload.Failed failed -> StartBlockers.blocked(s, resource)
-                    .filter(b -> !failed.again() && b.reason() == Reason.NothingToRun);
+                    .filter(b -> !failed.again() && b.reason() == Reason.NothingToRun)
+                    .map(b -> b.advising(new Remedy("Fix the cause, then delete the failed Job and create it again",
+                            s.declared().kubectl().run("describe jobs"))));
             case Workload.Valid next -> Lists.find(keptPods(s, resource),
                     p -> !p.deletedAt().orElseThrow().plus(FINALIZER_GRACE).isAfter(s.state().now()))
                     .filter(_ -> StartBlockers.candidates(s, resource).isEmpty())
-                    .map(_ -> Refusal.of("Start", Reason.PodKept, awaited(s, "Start", resource, next).message()))
+                    .map(pod -> Refusal.of("Start", Reason.PodKept, awaited(s, "Start", resource, next).message())
+                            .advising(new Remedy(
+                                    "Repair the controller of the finalizer " + String.join(", ", pod.awaited())
+                                            + ", or remove the finalizer",
+                                    s.declared().kubectl().run("edit pod " + pod.name()))))
                     .or(() -> neverCreated(s, resource, next));
             case Workload.None _,Workload.Idle _,Workload.Done _,Workload.Invalid _ -> Optional.empty();
         };
@@ -119,12 +126,14 @@ public final class NextPod {
             return Optional.empty();
         }
         var since = s.record().lastStop(resource.name());
+        var check = new Remedy("Make " + describe(workload) + " create its pod",
+                s.declared().kubectl().run("describe " + describe(workload)));
         return since.plus(CREATION_GRACE).isAfter(s.state().now())
                 ? Optional.empty()
                 : Optional.of(Refusal.of("Start", Reason.NoNextPod,
                         describe(workload) + " has not created a pod with the group's label since "
-                                + since.truncatedTo(ChronoUnit.SECONDS) + ". Check it with `kubectl -n "
-                                + s.declared().namespace() + " describe "
-                                + describe(workload) + "`. If it is stopped on purpose, set spec.run to Stopped."));
+                                + since.truncatedTo(ChronoUnit.SECONDS) + ". Check it with " + check.quoted()
+                                + ". If it is stopped on purpose, set spec.run to Stopped.")
+                        .advising(check));
     }
 }

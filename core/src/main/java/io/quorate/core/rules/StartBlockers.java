@@ -160,7 +160,8 @@ public final class StartBlockers {
     public static Optional<Refusal> workload(Situation s) {
         var problems = new ArrayList<String>();
         for (var resource : s.declared().workloads()) {
-            if (s.state().workload(resource.name()) instanceof Workload.Invalid(List<String> one)) {
+            if (s.state().workload(
+                    resource.name()) instanceof Workload.Invalid(List<String> one, Optional<Workload.Valid> _)) {
                 problems.addAll(one);
             }
         }

@@ -2,6 +2,7 @@ package io.quorate.core.rules;
 
 import io.quorate.core.owners.Situation;
 import io.quorate.core.reason.Reason;
+import io.quorate.core.reason.Remedy;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
@@ -106,7 +107,8 @@ public final class StartLoop {
             if (weight(s, failed) > LIMIT && s.state().workload(resource.name()) instanceof Workload.Valid) {
                 return Optional.of(
                         Refusal.of("Start", Reason.StartLoop,
-                                cause(s, failed) + " Quorate keeps trying, with a growing delay."));
+                                cause(s, failed) + " Quorate keeps trying, with a growing delay.")
+                                .advising(remedy(s, failed)));
             }
         }
         return Optional.empty();
@@ -116,8 +118,12 @@ public final class StartLoop {
         var node = s.record().held().orElseThrow().node();
         return misplaced(s, failed).map(i -> misplacement(i, node))
                 .orElseGet(() -> "Several pods in a row have stopped on " + node
-                        + " before they became ready. To see why, run `kubectl -n " + s.declared().namespace()
-                        + " events --for pod/" + failed.getLast().pod() + "`.");
+                        + " before they became ready. To see why, run " + remedy(s, failed).quoted() + ".");
+    }
+
+    private static Remedy remedy(Situation s, List<Instance> failed) {
+        return new Remedy("Find out why the pods stop, and fix the cause",
+                s.declared().kubectl().run("events --for pod/" + failed.getLast().pod()));
     }
 
     static String misplacement(Instance instance, String pinned) {

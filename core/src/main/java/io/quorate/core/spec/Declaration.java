@@ -1,5 +1,6 @@
 package io.quorate.core.spec;
 
+import io.quorate.core.reason.Kubectl;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Lists;
 import java.time.Duration;
@@ -43,6 +44,8 @@ public record Declaration(String namespace, String name, String uid, List<String
                 resources,
                 constraints, recovery, deleting, pool);
     }
+
+    public Kubectl kubectl() { return new Kubectl(namespace, name); }
 
     public String key() { return namespace + "/" + name; }
 

@@ -37,41 +37,38 @@ public record ObservedNode(String name, boolean exists, Machine machine, Heartbe
     }
 
     /**
-     * What a node has for the group's pods.
+     * What a node offers the group's pods.
      *
      * @param free unused by anybody else, in thousandths of each resource's unit
      * @param load how much of the node is requested by others: 0 nothing, 1000 all
-     * @param barriers what keeps the group's pods from being scheduled there: volumes and labels; in words
-     * @param taints which they do not tolerate; in words
-     * @param softTaints the {@code PreferNoSchedule} taints that they do not tolerate
+     * @param barriers the lasting ones first
+     * @param softTaints the {@code PreferNoSchedule} taints that the pods do not tolerate
      * @param listedBy the keys of those groups on the active node that list this node too; known only if {@code free} names anything
      */
-    public record Room(Map<String, Long> free, int load, List<String> barriers, List<String> taints,
-            List<String> softTaints, Set<String> listedBy) {
+    public record Room(Map<String, Long> free, int load, List<Barrier> barriers, List<String> softTaints,
+            Set<String> listedBy) {
 
         public static final Room AMPLE = new Room(Map.of(), 0, List.of(), List.of());
 
         public Room {
             free = Map.copyOf(free);
             barriers = List.copyOf(barriers);
-            taints = List.copyOf(taints);
             softTaints = List.copyOf(softTaints);
             listedBy = Set.copyOf(listedBy);
         }
 
         /** Describes a node that no other group of the active node lists. */
-        public Room(Map<String, Long> free, int load, List<String> barriers, List<String> taints,
-                List<String> softTaints) {
-            this(free, load, barriers, taints, softTaints, Set.of());
+        public Room(Map<String, Long> free, int load, List<Barrier> barriers, List<String> softTaints) {
+            this(free, load, barriers, softTaints, Set.of());
         }
 
-        public Room withListedBy(Set<String> groups) {
-            return new Room(free, load, barriers, taints, softTaints, groups);
-        }
+        public Room withFree(Map<String, Long> next) { return new Room(next, load, barriers, softTaints, listedBy); }
 
-        /** Describes a node without {@code PreferNoSchedule} taints. */
-        public Room(Map<String, Long> free, int load, List<String> barriers, List<String> taints) {
-            this(free, load, barriers, taints, List.of());
+        public Room withListedBy(Set<String> groups) { return new Room(free, load, barriers, softTaints, groups); }
+
+        /** Returns whether the pods cannot run on the node until somebody changes something. */
+        public boolean hasLastingBarrier() {
+            return Lists.any(barriers, Barrier::lasting);
         }
     }
 

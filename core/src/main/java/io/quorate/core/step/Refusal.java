@@ -1,7 +1,9 @@
 package io.quorate.core.step;
 
 import io.quorate.core.reason.Reason;
+import io.quorate.core.reason.Remedy;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -11,8 +13,18 @@ import java.util.Optional;
  * @param message the reason as a sentence, with the remedy where there is one
  * @param lasts how long it stays
  * @param until when time alone will change it
+ * @param remedies what a user can do, the best first. Empty where the reason alone determines that
  */
-public record Refusal(String what, Reason reason, String message, Lasts lasts, Optional<Instant> until) {
+public record Refusal(String what, Reason reason, String message, Lasts lasts, Optional<Instant> until,
+        List<Remedy> remedies) {
+
+    public Refusal {
+        remedies = List.copyOf(remedies);
+    }
+
+    public Refusal(String what, Reason reason, String message, Lasts lasts, Optional<Instant> until) {
+        this(what, reason, message, lasts, until, List.of());
+    }
 
     /** How long what is in the way stays there. */
     public enum Lasts {
@@ -42,8 +54,12 @@ public record Refusal(String what, Reason reason, String message, Lasts lasts, O
 
     /** The same answer to another question. */
     public Refusal to(String other) {
-        return new Refusal(other, reason, message, lasts, until);
+        return new Refusal(other, reason, message, lasts, until, remedies);
     }
+
+    public Refusal advising(Remedy remedy) { return advising(List.of(remedy)); }
+
+    public Refusal advising(List<Remedy> steps) { return new Refusal(what, reason, message, lasts, until, steps); }
 
     public boolean lasting() { return lasts == Lasts.UNTIL_CHANGED; }
 }

@@ -85,6 +85,6 @@ class RemediesTest {
 
     private static String remedy(String text) {
         var s = Situation.of(Given.of(text));
-        return Remedies.remedy(s, s.record().unsettled().getFirst());
+        return Remedies.of(s, s.record().unsettled().getFirst()).message();
     }
 }

@@ -22,25 +22,31 @@ public record ResourceGroupStatus(
         @JsonPropertyDescription("Up to 16 pods with the group's label that stay at the scheduling gate until you change something. Unset if there are none.") List<HeldPod> heldPods,
         @JsonPropertyDescription("The most recent decisions, newest first.") List<HistoryEntry> history,
         @JsonPropertyDescription("How often the failovers among the last 32 decisions met spec.objectives.recovery. Unset if there is no objective.") RecoveryStatus recovery,
+        @JsonPropertyDescription("What you can do for the group, the most urgent first. If the group is stalled, the first entry is for that.") List<AdviceStatus> advice,
         List<Condition> conditions) {
 
     public static final ResourceGroupStatus EMPTY = new ResourceGroupStatus(null, null, null, null, null, null, null,
             null, null,
-            null, null, null, null);
+            null, null, null, null, null);
 
     public ResourceGroupStatus withObservedGeneration(Long next) {
         return new ResourceGroupStatus(next, activeNode, homeNode, nextNode, epoch, quorum, owners, resources, inDoubt,
                 heldPods, history,
-                recovery, conditions);
+                recovery, advice, conditions);
     }
 
     public ResourceGroupStatus withEpoch(long next) {
         return new ResourceGroupStatus(observedGeneration, activeNode, homeNode, nextNode, next, quorum, owners,
-                resources, inDoubt, heldPods, history, recovery, conditions);
+                resources, inDoubt, heldPods, history, recovery, advice, conditions);
     }
 
     public ResourceGroupStatus withConditions(List<Condition> next) {
         return new ResourceGroupStatus(observedGeneration, activeNode, homeNode, nextNode, epoch, quorum, owners,
-                resources, inDoubt, heldPods, history, recovery, next);
+                resources, inDoubt, heldPods, history, recovery, advice, next);
+    }
+
+    public ResourceGroupStatus withAdvice(List<AdviceStatus> next) {
+        return new ResourceGroupStatus(observedGeneration, activeNode, homeNode, nextNode, epoch, quorum, owners,
+                resources, inDoubt, heldPods, history, recovery, next, conditions);
     }
 }

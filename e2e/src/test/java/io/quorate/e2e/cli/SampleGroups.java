@@ -3,6 +3,7 @@ package io.quorate.e2e.cli;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.quorate.api.v1alpha1.AdviceStatus;
 import io.quorate.api.v1alpha1.HistoryEntry;
 import io.quorate.api.v1alpha1.InDoubt;
 import io.quorate.api.v1alpha1.OwnerStatus;
@@ -61,8 +62,13 @@ final class SampleGroups {
                                 null, List.of("Attested"), null))
                         : List.of(),
                 null, List.of(move), null,
-                List.of(condition("Ready", !stalled, stalled ? "FenceNeeded" : "Active",
-                        stalled ? problem : "The group is active on " + active + "."),
+                stalled
+                        ? List.of(new AdviceStatus("Only after you have verified that w4 is powered off",
+                                "kubectl quorate confirm-stopped w4 --boot-id 6f1c2b9e-52d4-4b7a-9c1e-0a3d8e7f5b21"))
+                        : List.of(),
+                List.of(condition("Active", !stalled, stalled ? "EvidenceMissing" : "InstancesReady", ""),
+                        condition("Ready", !stalled, stalled ? "FenceNeeded" : "Active",
+                                stalled ? problem : "The group is active on " + active + "."),
                         condition("Stalled", stalled, stalled ? "FenceNeeded" : "NoPersonNeeded", ""),
                         condition("ReadyToFailOver", !degraded, degraded ? "NoMargin" : "SuccessorReady", note))));
         return group;
