@@ -243,7 +243,10 @@ spec:
   resources: [cronjobs] # to find a CronJob that has not created a Job yet
   verbs: [list]
 - apiGroups: [""]
-  resources: [services, persistentvolumeclaims] # objects that a group references; for other kinds, see quorate-watched
+  resources: [persistentvolumeclaims]
+  verbs: [get, list, watch]
+- apiGroups: [""]
+  resources: [services] # objects that a group references; for other kinds, see quorate-watched
   verbs: [get]
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]

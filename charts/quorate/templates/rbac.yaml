@@ -18,6 +18,12 @@ rules:
 - apiGroups: [""]
   resources: [persistentvolumes] # to find out which nodes can reach a group's volumes
   verbs: [get]
+- apiGroups: [storage.k8s.io]
+  resources: [csinodes] # to find out which nodes have the drivers of those volumes
+  verbs: [get, list, watch]
+- apiGroups: [resource.k8s.io]
+  resources: [deviceclasses] # to recognize the extended resources that only the scheduler can count
+  verbs: [list]
 {{- if .Values.fencing.outOfService }}
 # To set the out-of-service taint on a fenced node, and to remove it when its old pods and volume attachments are gone.
 - apiGroups: [""]
@@ -215,7 +221,10 @@ rules:
   resources: [endpointslices]
   verbs: [list]
 - apiGroups: [storage.k8s.io]
-  resources: [volumeattachments]
+  resources: [volumeattachments, csinodes]
+  verbs: [list]
+- apiGroups: [resource.k8s.io]
+  resources: [deviceclasses]
   verbs: [list]
 - apiGroups: [coordination.k8s.io]
   resources: [leases]

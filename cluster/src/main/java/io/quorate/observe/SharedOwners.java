@@ -1,12 +1,14 @@
 package io.quorate.observe;
 
 import io.quorate.core.record.Allocation;
+import io.quorate.core.record.NodeRecord;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.observe.policy.Declarations;
 import io.quorate.port.cache.CachingReader;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -18,12 +20,15 @@ final class SharedOwners {
 
     /** Returns the nodes on which the group needs capacity, each with the groups of the active node that list it, by name. */
     static Map<String, ObservedNode> marked(CachingReader api, ObservedNode active, Collection<ObservedNode> nodes) {
-        var scarce = nodes.stream().filter(node -> !node.room().free().isEmpty()).toList();
+        var allocations = active.record().map(NodeRecord::allocations).orElse(List.of());
+        var pods = allocations.stream().mapToLong(a -> a.demand(Allocation.PODS)).sum();
+        var scarce = nodes.stream().filter(node -> node.room().free().entrySet().stream()
+                .anyMatch(free -> !free.getKey().equals(Allocation.PODS) || free.getValue() <= pods)).toList();
         if (scarce.isEmpty()) {
             return Map.of();
         }
         var groupsByOwner = new HashMap<String, Set<String>>();
-        active.record().stream().flatMap(record -> record.allocations().stream()).filter(a -> !a.requests().isEmpty())
+        allocations.stream()
                 .map(Allocation::group)
                 .forEach(key -> {
                     var names = key.split("/", 2);

@@ -14,6 +14,8 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
+import io.fabric8.kubernetes.api.model.storage.CSINode;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.NodeFence;
@@ -59,6 +61,12 @@ public interface ApiReader {
     Optional<PersistentVolume> persistentVolume(String name);
 
     Optional<VolumeAttachment> volumeAttachment(String name);
+
+    /** Returns the CSI drivers that are registered on a node. */
+    Optional<CSINode> csiNode(String name);
+
+    /** Lists the DeviceClasses. The list is empty if the cluster does not serve them, or if RBAC forbids the request. */
+    List<DeviceClass> deviceClasses();
 
     Optional<StatefulSet> statefulSet(String namespace, String name);
 

@@ -3,7 +3,9 @@ package io.quorate.port;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.storage.CSINode;
 import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.ResourceGroup;
@@ -32,6 +34,13 @@ public interface InformerCache {
     List<HasMetadata> workloads(String namespace, String group);
 
     Optional<Node> node(String name);
+
+    Optional<CSINode> csiNode(String name);
+
+    Optional<PersistentVolumeClaim> persistentVolumeClaim(String namespace, String name);
+
+    /** Lists the pods of groups that use a PersistentVolumeClaim. */
+    List<Pod> podsUsing(String namespace, String claim);
 
     Stream<Node> allNodes();
 

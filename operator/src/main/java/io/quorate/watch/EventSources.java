@@ -2,6 +2,7 @@ package io.quorate.watch;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
@@ -95,12 +96,15 @@ public final class EventSources implements AutoCloseable {
                 this::onFencingMethod);
         var requests = new CacheEventSource<>(InformerStores.namespaced(Relocation.class, "relocations", settings),
                 context, on::onRelocation);
+        var storage = StorageInformers.of(context, settings, this::onClaim, on::onCsiNode);
         requests.addIndexer(BY_GROUP, r -> Triggers.groupOf(r).map(GroupDependencies::key).stream().toList());
         relocations.set(requests);
-        cache.set(new JosdkInformerCache(settings.namespace(), groups, pods, records, workloads, nodes, fences,
-                methods));
+        cache.set(new JosdkInformerCache(settings.namespace(), groups, pods, records, workloads, nodes, fences, methods,
+                storage));
         return Stream.concat(workloads.sources().stream(),
-                Stream.of(requests, pods, records, nodes, fences, methods, groupQueue)).toList();
+                Stream.of(requests, pods, records, nodes, fences, methods, storage.claims(), storage.csiNodes(),
+                        groupQueue))
+                .toList();
     }
 
     /** Enqueues all fencing methods when a node is added, removed, relabelled or rebooted. */
@@ -125,6 +129,12 @@ public final class EventSources implements AutoCloseable {
     private void onFence(CacheEvent<NodeFence> event) {
         if (isStarted()) {
             triggers.get().onFence(event);
+        }
+    }
+
+    private void onClaim(CacheEvent<PersistentVolumeClaim> event) {
+        if (isStarted()) {
+            triggers.get().onClaim(event);
         }
     }
 

@@ -3,7 +3,9 @@ package io.quorate.watch;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.storage.CSINode;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
@@ -13,6 +15,7 @@ import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.observe.node.ControlPlaneNodes;
 import io.quorate.port.InformerCache;
+import io.quorate.port.objects.ClaimedVolumes;
 import io.quorate.port.objects.OperatorScope;
 import java.util.List;
 import java.util.Map;
@@ -29,20 +32,23 @@ record JosdkInformerCache(String operatorNamespace, IndexerResourceCache<Resourc
         InformerEventSource<ConfigMap, ResourceGroup> records, WorkloadInformers workloads,
         InformerEventSource<Node, ResourceGroup> nodes,
         InformerEventSource<NodeFence, ResourceGroup> fences,
-        InformerEventSource<FencingMethod, ResourceGroup> methods) implements InformerCache {
+        InformerEventSource<FencingMethod, ResourceGroup> methods, StorageInformers storage) implements InformerCache {
 
     private static final String BY_GROUP = "by-group";
 
+    private static final String BY_CLAIM = "by-claim";
     private static final String CONTROL_PLANE = "control-plane";
 
     JosdkInformerCache {
         nodes.addIndexers(
                 Map.of(CONTROL_PLANE, n -> ControlPlaneNodes.isMember(n) ? List.of(CONTROL_PLANE) : List.of()));
         pods.addIndexers(Map.of(BY_GROUP, p -> List.of(
-                key(p.getMetadata().getNamespace(), p.getMetadata().getLabels().get(Names.GROUP_LABEL)))));
+                key(p.getMetadata().getNamespace(), p.getMetadata().getLabels().get(Names.GROUP_LABEL))),
+                BY_CLAIM,
+                p -> ClaimedVolumes.names(p).map(claim -> key(p.getMetadata().getNamespace(), claim)).toList()));
     }
 
-    private static String key(String namespace, String group) { return namespace + "/" + group; }
+    private static String key(String namespace, String name) { return namespace + "/" + name; }
 
     @Override
     public Optional<ResourceGroup> group(String namespace, String name) {
@@ -67,6 +73,17 @@ record JosdkInformerCache(String operatorNamespace, IndexerResourceCache<Resourc
 
     @Override
     public Optional<Node> node(String name) { return nodes.get(new ResourceID(name)); }
+
+    @Override
+    public Optional<CSINode> csiNode(String name) { return storage.csiNodes().get(new ResourceID(name)); }
+
+    @Override
+    public Optional<PersistentVolumeClaim> persistentVolumeClaim(String namespace, String name) {
+        return storage.claims().get(new ResourceID(name, namespace));
+    }
+
+    @Override
+    public List<Pod> podsUsing(String namespace, String claim) { return pods.byIndex(BY_CLAIM, key(namespace, claim)); }
 
     @Override
     public Stream<Node> allNodes() { return nodes.list(); }

@@ -4,7 +4,9 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeStatus;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.storage.CSINode;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.quorate.api.v1alpha1.FailoverKind;
@@ -19,6 +21,7 @@ import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupSpec;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.api.v1alpha1.RunPolicy;
+import io.quorate.observe.capacity.VolumeDrivers;
 import io.quorate.observe.node.Fences;
 import io.quorate.observe.node.Nodes;
 import io.quorate.observe.policy.Declarations;
@@ -164,6 +167,20 @@ public final class Triggers {
                 Optional.ofNullable(node.getSpec().getUnschedulable()),
                 Optional.ofNullable(node.getMetadata().getLabels()), taints,
                 Optional.ofNullable(node.getStatus()).map(NodeStatus::getAllocatable));
+    }
+
+    /** The groups are enqueued by the next flush, because a node registers all of its drivers at about the same time. */
+    public void onCsiNode(CacheEvent<CSINode> event) {
+        if (event.changes(VolumeDrivers::registered)) {
+            deferredNodes.add(event.latest().getMetadata().getName());
+            onCandidate(event.latest().getMetadata().getName());
+        }
+    }
+
+    public void onClaim(CacheEvent<PersistentVolumeClaim> event) {
+        var meta = event.latest().getMetadata();
+        cache.get().podsUsing(meta.getNamespace(), meta.getName()).stream().flatMap(pod -> groupOf(pod).stream())
+                .distinct().forEach(enqueue);
     }
 
     /** Call this after the node record cache has been updated. The groups are enqueued by the next flush. */

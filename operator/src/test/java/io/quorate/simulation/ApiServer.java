@@ -20,6 +20,8 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
+import io.fabric8.kubernetes.api.model.storage.CSINode;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.Names;
@@ -65,6 +67,9 @@ final class ApiServer implements Api, FencingApi {
     final Map<String, NodeFence> fences = new TreeMap<>();
     final Map<String, FencingMethod> methods = new TreeMap<>();
     final Map<String, Job> jobs = new TreeMap<>();
+    final Map<String, PersistentVolumeClaim> claims = new TreeMap<>();
+    final Map<String, PersistentVolume> volumes = new TreeMap<>();
+    final Map<String, CSINode> csiNodes = new TreeMap<>();
     /** Whether its admission policies put new pods behind the gate. */
     boolean gating = true;
     /** Whether they have new pods wait for their node's agent. */
@@ -199,8 +204,14 @@ final class ApiServer implements Api, FencingApi {
 
     @Override
     public Optional<PersistentVolumeClaim> persistentVolumeClaim(String namespace, String name) {
-        throw new UnsupportedOperationException("no pod here has a volume");
+        return found(claims, name);
     }
+
+    @Override
+    public Optional<CSINode> csiNode(String name) { return found(csiNodes, name); }
+
+    @Override
+    public List<DeviceClass> deviceClasses() { return List.of(); }
 
     @Override
     public Optional<VolumeAttachment> volumeAttachment(String name) {
@@ -223,9 +234,7 @@ final class ApiServer implements Api, FencingApi {
     }
 
     @Override
-    public Optional<PersistentVolume> persistentVolume(String name) {
-        throw new UnsupportedOperationException("no pod here has a volume");
-    }
+    public Optional<PersistentVolume> persistentVolume(String name) { return found(volumes, name); }
 
     @Override
     public List<Pod> podsOn(String node) { throw new UnsupportedOperationException("no method here declares nodes"); }

@@ -16,6 +16,8 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
+import io.fabric8.kubernetes.api.model.storage.CSINode;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.NodeFence;
@@ -259,6 +261,12 @@ final class Connection implements Api, FencingApi {
     public Optional<PersistentVolume> persistentVolume(String name) {
         return read("persistentVolume", () -> server.persistentVolume(name));
     }
+
+    @Override
+    public Optional<CSINode> csiNode(String name) { return read("csiNode", () -> server.csiNode(name)); }
+
+    @Override
+    public List<DeviceClass> deviceClasses() { return read("deviceClasses", server::deviceClasses); }
 
     @Override
     public List<Pod> podsOn(String node) { return read("podsOn", () -> server.podsOn(node)); }

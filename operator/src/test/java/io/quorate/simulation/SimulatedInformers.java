@@ -3,8 +3,10 @@ package io.quorate.simulation;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.api.model.storage.CSINode;
 import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.Relocation;
@@ -12,6 +14,7 @@ import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.port.InformerCache;
 import io.quorate.port.cache.SharedReads;
+import io.quorate.port.objects.ClaimedVolumes;
 import io.quorate.port.objects.PodTemplates;
 import io.quorate.watch.CacheEvent;
 import io.quorate.watch.FakeGroupCache;
@@ -49,6 +52,8 @@ final class SimulatedInformers implements InformerCache {
     private final SimulatedInformer<Pod> pods;
     private final List<SimulatedInformer<HasMetadata>> workloads;
     private final SimulatedInformer<Node> nodes;
+    private final SimulatedInformer<CSINode> csiNodes;
+    private final SimulatedInformer<PersistentVolumeClaim> claims;
     private final SimulatedInformer<NodeFence> fences;
     private final SimulatedInformer<Relocation> relocations;
     private final SimulatedInformer<String> remediations;
@@ -69,12 +74,15 @@ final class SimulatedInformers implements InformerCache {
         workloads = List.of(workloadInformer(server.statefulSets), workloadInformer(server.deployments),
                 workloadInformer(server.replicaSets));
         nodes = new SimulatedInformer<>(server.nodes, triggers::onNode);
+        csiNodes = new SimulatedInformer<>(server.csiNodes, triggers::onCsiNode);
+        claims = new SimulatedInformer<>(server.claims, triggers::onClaim);
         fences = new SimulatedInformer<>(server.fences, this::onFence);
         relocations = new SimulatedInformer<>(server.relocations, triggers::onRelocation);
         remediations = new SimulatedInformer<>(world.remediated,
                 event -> event.after().or(event::before).ifPresent(triggers::enqueueGroupsOn));
-        byKind.putAll(Map.of(Kind.GROUPS, List.of(groups), Kind.RECORDS, List.of(records), Kind.PODS, List.of(pods),
-                Kind.WORKLOADS, List.copyOf(workloads), Kind.NODES, List.of(nodes), Kind.LEASES, List.of(),
+        byKind.putAll(Map.of(Kind.GROUPS, List.of(groups), Kind.RECORDS, List.of(records), Kind.PODS,
+                List.of(pods, claims),
+                Kind.WORKLOADS, List.copyOf(workloads), Kind.NODES, List.of(nodes, csiNodes), Kind.LEASES, List.of(),
                 Kind.FENCES, List.of(fences), Kind.RELOCATIONS, List.of(relocations), Kind.REMEDIATIONS,
                 List.of(remediations)));
     }
@@ -192,6 +200,19 @@ final class SimulatedInformers implements InformerCache {
 
     @Override
     public Optional<Node> node(String name) { return Optional.ofNullable(nodes.cache.get(name)); }
+
+    @Override
+    public Optional<CSINode> csiNode(String name) { return Optional.ofNullable(csiNodes.cache.get(name)); }
+
+    @Override
+    public Optional<PersistentVolumeClaim> persistentVolumeClaim(String namespace, String name) {
+        return Optional.ofNullable(claims.cache.get(name));
+    }
+
+    @Override
+    public List<Pod> podsUsing(String namespace, String claim) {
+        return pods.cache.values().stream().filter(p -> ClaimedVolumes.names(p).anyMatch(claim::equals)).toList();
+    }
 
     @Override
     public Stream<Node> allNodes() { return nodes.cache.values().stream(); }

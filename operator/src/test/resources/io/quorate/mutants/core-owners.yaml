@@ -81,7 +81,7 @@
 - {rule: an avoided owner is not made active, file: core/owners/Succession.java, find: "a.until().isAfter(state.now())", replace: "false"}
 - {rule: failover Never stays, file: core/owners/Succession.java, find: "state.declared().failover().kind() == FailoverPolicy.Kind.NEVER", replace: "false"}
 - {rule: what a fence may yet strike comes last, file: core/owners/Succession.java, find: ".thenComparingInt(n -> state.node(n).struck().isPresent() ? 1 : 0)", replace: ""}
-- {rule: a taint usually passes, file: core/owners/Succession.java, find: "Refusal.passing(\"Start on \" + node.name(), Reason.NotSchedulable, unschedulable(node, t))", replace: "Refusal.on(node.name(), Reason.NotSchedulable, unschedulable(node, t))"}
+- {rule: a taint usually passes, file: core/owners/Succession.java, find: "Refusal.passing(\"Start on \" + node.name(), Reason.NotSchedulable, unschedulable(node, b.why()))", replace: "Refusal.on(node.name(), Reason.NotSchedulable, unschedulable(node, b.why()))"}
 - {rule: a node that is avoided for long is not waited for, file: core/owners/Succession.java, find: "a.until().isAfter(state.now().plus(SHORT))", replace: "false"}
 - {rule: a taint does not hide what stays when it is gone, file: core/owners/Succession.java, find: "Lists.find(bars, Refusal::lasting).or(() -> Optional.of(bars.getFirst()));", replace: "Optional.of(bars.getFirst());"}
 - {rule: a node that only votes never runs the group, file: core/owners/Succession.java, find: "if (state.declared().votesOnly(node.name())) {", replace: "if (false) {"}

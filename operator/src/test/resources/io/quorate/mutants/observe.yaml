@@ -19,14 +19,14 @@
 - {rule: a group of the same name has no claim on another's room, file: observe/Rivals.java, find: ".filter(g -> g.getMetadata().getUid().equals(allocation.groupUid()))", replace: ""}
 - {rule: no room is kept for who waits for its node, file: observe/Rivals.java, find: "&& rival.failover().kind() != FailoverPolicy.Kind.NEVER", replace: ""}
 - {rule: a taint that is not tolerated keeps off, file: observe/capacity/Barriers.java, find: ".filter(t -> pod.getSpec().getTolerations().stream().noneMatch(x -> tolerates(x, t)))", replace: ".filter(t -> false)"}
-- {rule: a volume that is elsewhere keeps off, file: observe/capacity/Barriers.java, find: ".filter(v -> !NodeTerms.of(v.getValue()).match(node))", replace: ".filter(v -> false)"}
+- {rule: a volume that is elsewhere keeps off, file: observe/capacity/Barriers.java, find: "if (!terms.match(node))", replace: "if (false)"}
 - {rule: the present node's name is no barrier to the next, file: observe/capacity/Barriers.java, find: "NodeTerms.withoutPin(p)", replace: "NodeTerms.of(p.getSpec())"}
 - {rule: an owner that a claim excludes is passed over, file: observe/capacity/Barriers.java, find: ".filter(n -> !n.equals(node.getMetadata().getName())).map(n -> \"PersistentVolumeClaim \"", replace: ".filter(n -> false).map(n -> \"PersistentVolumeClaim \""}
 - {rule: what has ended uses no room, file: observe/capacity/NodeLoads.java, find: ".filter(p -> TERMINAL_PHASES.stream().noneMatch(e -> e.equals(p.getStatus().getPhase())))", replace: ""}
 - {rule: the load of a node is reused only briefly, file: observe/capacity/NodeLoads.java, find: "liveReadsSince - last.readAt() < MAX_AGE.toNanos()", replace: "true"}
 - {rule: what other groups were allotted is not free, file: observe/capacity/RoomReading.java, find: "groups.forEach((group, allotted) -> bound.merge(group, allotted, PodRequests::larger));", replace: ""}
 - {rule: the group's own room is not in its way, file: observe/capacity/RoomReading.java, find: ".filter(a -> !a.groupUid().equals(declared.uid()))", replace: ""}
-- {rule: reservations count while a node's pods cannot be read, file: observe/capacity/RoomReading.java, find: "on(node, record, List::of)", replace: "ObservedNode.Room.AMPLE"}
+- {rule: reservations count while a node's pods cannot be read, file: observe/capacity/RoomReading.java, find: "on(node, record, schedulingBarriers(node), List::of)", replace: "ObservedNode.Room.AMPLE"}
 - {rule: whom the scheduler would evict takes no room, file: observe/capacity/RoomReading.java, find: "|| l.priority() >= priority)", replace: "|| true)"}
 - {rule: no other group is counted as evicted, file: observe/capacity/RoomReading.java, find: "!l.group().isEmpty() || l.priority()", replace: "l.priority()"}
 - {rule: a node that renews less often than its Lease says is not lost between two renewals, file: observe/heartbeat/RenewIntervalEstimator.java, find: "&& d.compareTo(MAX_INTERVAL) <= 0", replace: "&& false"}
@@ -113,3 +113,4 @@
 - {rule: a renewal that is seen late keeps its age, file: observe/heartbeat/ApiServerContact.java, find: "probe.revision() >= resourceVersion", replace: "false"}
 - {rule: a vague date proves nothing, file: observe/heartbeat/ApiServerContact.java, find: "latest - probe.sentAt() <= MAX_GAP", replace: "true"}
 - {rule: revisions from before a restore are forgotten, file: observe/heartbeat/ApiServerContact.java, find: "earlier.revision() > revision", replace: "false"}
+- {rule: "a node without the driver of a volume is no successor", file: observe/capacity/VolumeDrivers.java, find: "driver -> !registered.contains(driver)", replace: "driver -> false"}

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -39,6 +40,9 @@ record ListedObjects(KubernetesClient client, Consumer<String> progress) impleme
                 progress.accept("Reading " + HasMetadata.getPlural(kind) + ": " + objects.size());
             } while (options.getContinue() != null && !options.getContinue().isEmpty());
         } catch (KubernetesClientException e) {
+            if (kind == DeviceClass.class && e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+                return List.of();
+            }
             throw e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
                     ? new IllegalStateException("A simulation has to list " + HasMetadata.getPlural(kind)
                             + " in the whole cluster, which you may not do; ask an administrator for the ClusterRole quorate-simulator",

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.quorate.core.state.Barrier;
 import io.quorate.observe.node.Nodes;
+import io.quorate.port.objects.ClaimedVolumes;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ public final class Barriers {
     /** What the operator has its own answers to. */
     private static final Set<String> OWN_CONCERN = Set.of("node.kubernetes.io/not-ready",
             "node.kubernetes.io/unreachable", "node.kubernetes.io/unschedulable", Nodes.OUT_OF_SERVICE);
-    private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
+
     private static final List<String> KEEP_OFF = List.of("NoSchedule", "NoExecute");
 
     private Barriers() {}
@@ -67,12 +68,12 @@ public final class Barriers {
     /** Claims whose volume is to be made on another node: the scheduler takes the pod nowhere else until then. */
     static Stream<Barrier> promised(Node node, List<PersistentVolumeClaim> claims) {
         return claims.stream().filter(c -> blank(c.getSpec().getVolumeName())).flatMap(c -> Optional
-                .ofNullable(c.getMetadata().getAnnotations()).map(a -> a.get(SELECTED_NODE)).stream()
+                .ofNullable(c.getMetadata().getAnnotations()).map(a -> a.get(ClaimedVolumes.SELECTED_NODE)).stream()
                 .filter(n -> !n.equals(node.getMetadata().getName())).map(n -> "PersistentVolumeClaim "
                         + c.getMetadata().getName()
                         + " is assigned to node " + n + " and has no volume yet; if " + n + " does not come back,"
                         + " remove the assignment: kubectl -n " + c.getMetadata().getNamespace() + " annotate pvc "
-                        + c.getMetadata().getName() + " " + SELECTED_NODE + "-"))
+                        + c.getMetadata().getName() + " " + ClaimedVolumes.SELECTED_NODE + "-"))
                 .distinct().sorted()
                 .map(why -> new Barrier(why, "can use the claims of the pod", true));
     }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Determines the pods that a group would run on another node. They come from the workloads' current templates, and can differ from
@@ -81,8 +82,10 @@ public final class NextPodReading {
         }
         var ownLabels = found.flatMap(WorkloadReading.Found::maker).map(WorkloadReading.Maker::selector)
                 .orElse(Map.of());
-        var rules = candidates.stream().flatMap(pod -> SchedulingRules.unevaluated(pod, ownLabels).stream()).distinct()
-                .toList();
+        var rules = Stream
+                .concat(candidates.stream().flatMap(pod -> SchedulingRules.unevaluated(pod, ownLabels).stream()),
+                        DeviceResources.of(api, candidates).stream().map(device -> "the request for " + device))
+                .distinct().toList();
         if (!rules.isEmpty()) {
             risks.add(NextPods.unverified(
                     "Only the scheduler evaluates these rules of resource " + resource + ": " + String.join(", ", rules)

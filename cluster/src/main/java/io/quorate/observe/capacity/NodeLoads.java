@@ -1,6 +1,7 @@
 package io.quorate.observe.capacity;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.quorate.core.record.Allocation;
 import io.quorate.observe.workload.PodReading;
 import io.quorate.observe.workload.PodRequests;
 import io.quorate.port.ApiException;
@@ -64,7 +65,9 @@ public final class NodeLoads {
     private static List<Load> sums(List<Pod> pods) {
         return pods.stream().filter(p -> TERMINAL_PHASES.stream().noneMatch(e -> e.equals(p.getStatus().getPhase())))
                 .collect(Collectors.groupingBy(NodeLoads::group, Collectors.groupingBy(NodeLoads::priority,
-                        Collectors.reducing(Map.of(), PodRequests::of, PodRequests::together))))
+                        Collectors.reducing(Map.of(),
+                                pod -> PodRequests.together(PodRequests.of(pod), Allocation.ONE_POD),
+                                PodRequests::together))))
                 .entrySet().stream().flatMap(g -> g.getValue().entrySet().stream()
                         .map(p -> new Load(g.getKey(), p.getKey(), p.getValue())))
                 .toList();

@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.VolumeNodeAffinity;
+import io.quorate.core.record.Allocation;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.spec.FailoverPolicy;
@@ -22,10 +24,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * What owners have for a group: room, and nothing that keeps its pods off. The pods of an owner are listed only for a
- * group that asks for something, or that goes where the load is least; a group that does neither costs no read.
- */
+/** Determines what each node offers a group: its free capacity, and what keeps the pods off it. */
 public final class RoomReading {
 
     private static final long ALL = 1000;
@@ -48,51 +47,68 @@ public final class RoomReading {
         private final List<Pod> pods;
         private final Set<String> asked = new TreeSet<>();
         private final List<PersistentVolumeClaim> claims;
-        private final Map<String, NodeSelector> volumes;
+        /** By volume, the nodes that can reach it. One that all nodes can reach has no entry. */
+        private final Map<String, NodeSelector> volumes = new TreeMap<>();
+        private final VolumeDrivers drivers;
         /** Pods below it would be evicted for the group's. */
         private final int priority;
 
-        private Seeker(Declaration declared, List<Pod> pods, List<PersistentVolumeClaim> claims) {
+        private Seeker(Declaration declared, List<Pod> pods, List<PersistentVolumeClaim> claims, List<String> devices) {
             this.declared = declared;
             this.pods = pods;
             pods.forEach(p -> asked.addAll(PodRequests.of(p).keySet()));
+            devices.forEach(asked::remove);
             this.claims = claims;
-            volumes = volumes(claims);
+            var claimed = ClaimedVolumes.volumes(api, claims.stream()).toList();
+            claimed.forEach(volume -> Optional.ofNullable(volume.getSpec().getNodeAffinity())
+                    .map(VolumeNodeAffinity::getRequired)
+                    .ifPresent(from -> volumes.put(volume.getMetadata().getName(), from)));
+            drivers = VolumeDrivers.of(pods, claimed);
             priority = pods.stream().anyMatch(p -> "Never".equals(p.getSpec().getPreemptionPolicy()))
                     ? Integer.MIN_VALUE
                     : pods.stream().mapToInt(NodeLoads::priority).min().orElse(Integer.MIN_VALUE);
         }
 
-        /** Returns whether the node's labels and taints admit the pods, and it can reach their volumes. Makes no request. */
+        /** Returns whether the node's labels and taints admit the pods, and it can mount their volumes. */
         public boolean suits(Node node) {
             return barriers(node).isEmpty();
         }
 
         private List<Barrier> barriers(Node node) {
+            return Stream
+                    .concat(schedulingBarriers(node).stream(), drivers.missingOn(api, node.getMetadata().getName()))
+                    .toList();
+        }
+
+        private List<Barrier> schedulingBarriers(Node node) {
             return Stream.of(Barriers.of(node, pods, volumes).stream(), Barriers.promised(node, claims),
                     Barriers.taints(node, pods).stream()).flatMap(barriers -> barriers).toList();
         }
 
         /** What the node has for it. */
         public ObservedNode.Room on(Node node, Optional<NodeRecord> record) {
-            return on(node, record, () -> loads.of(node.getMetadata().getName(), liveReadsSince));
+            return on(node, record, barriers(node), () -> loads.of(node.getMetadata().getName(), liveReadsSince));
         }
 
-        /** Like {@link #on}, for a node whose pods cannot be read. */
+        /** Like {@link #on}, for a node whose pods or drivers cannot be read. */
         public ObservedNode.Room byReservations(Node node, Optional<NodeRecord> record) {
-            return on(node, record, List::of);
+            return on(node, record, schedulingBarriers(node), List::of);
         }
 
-        private ObservedNode.Room on(Node node, Optional<NodeRecord> record, Supplier<List<NodeLoads.Load>> load) {
-            var barriers = barriers(node);
+        private ObservedNode.Room on(Node node, Optional<NodeRecord> record, List<Barrier> barriers,
+                Supplier<List<NodeLoads.Load>> load) {
             var softTaints = Barriers.softTaints(node, pods);
-            if (asked.isEmpty() && declared.failover().kind() != FailoverPolicy.Kind.LEAST_LOADED) {
+            var all = PodRequests.thousandths(node.getStatus() == null ? null : node.getStatus().getAllocatable());
+            var needed = new TreeSet<>(asked);
+            if (!pods.isEmpty() && all.containsKey(Allocation.PODS)) {
+                needed.add(Allocation.PODS);
+            }
+            if (needed.isEmpty() && declared.failover().kind() != FailoverPolicy.Kind.LEAST_LOADED) {
                 return new ObservedNode.Room(Map.of(), 0, barriers, softTaints);
             }
-            var all = PodRequests.thousandths(node.getStatus() == null ? null : node.getStatus().getAllocatable());
             var used = used(load.get(), record);
             var free = new TreeMap<String, Long>();
-            asked.forEach(what -> free.put(what,
+            needed.forEach(what -> free.put(what,
                     Math.max(0, all.getOrDefault(what, 0L) - used.getOrDefault(what, 0L))));
             return new ObservedNode.Room(free, load(all, used), barriers, softTaints);
         }
@@ -102,7 +118,7 @@ public final class RoomReading {
             var groups = new HashMap<String, Map<String, Long>>();
             record.map(NodeRecord::allocations).orElse(List.of()).stream()
                     .filter(a -> !a.groupUid().equals(declared.uid()))
-                    .forEach(a -> groups.put(a.group(), a.requests()));
+                    .forEach(a -> groups.put(a.group(), PodRequests.larger(a.requests(), Allocation.ONE_POD)));
             var bound = new HashMap<String, Map<String, Long>>();
             load.stream().filter(l -> !l.group().equals(declared.key()))
                     .filter(l -> !l.group().isEmpty() || l.priority() >= priority)
@@ -114,30 +130,18 @@ public final class RoomReading {
 
     /** @param pods the pods that the group would run next; see {@link NextPodReading} */
     public Seeker of(Declaration declared, List<Pod> pods) {
-        return new Seeker(declared, pods, claims(pods));
+        return new Seeker(declared, pods, pods.stream().flatMap(pod -> ClaimedVolumes.claims(api, pod)).toList(),
+                DeviceResources.of(api, pods));
     }
 
     /** Like {@link #of}, for pods whose volumes cannot be read. */
     public Seeker withoutVolumes(Declaration declared, List<Pod> pods) {
-        return new Seeker(declared, pods, List.of());
+        return new Seeker(declared, pods, List.of(), List.of());
     }
 
     private static int load(Map<String, Long> all, Map<String, Long> used) {
         return Stream.of("cpu", "memory").filter(what -> all.getOrDefault(what, 0L) > 0)
                 .mapToInt(what -> (int) Math.min(ALL, ALL * (double) used.getOrDefault(what, 0L) / all.get(what)))
                 .max().orElse(0);
-    }
-
-    private List<PersistentVolumeClaim> claims(List<Pod> pods) {
-        return pods.stream().flatMap(pod -> ClaimedVolumes.claims(api, pod)).toList();
-    }
-
-    /** Where the volumes can be reached from; one that is not there yet, or from everywhere, is no barrier. */
-    private Map<String, NodeSelector> volumes(List<PersistentVolumeClaim> claims) {
-        var volumes = new TreeMap<String, NodeSelector>();
-        ClaimedVolumes.volumes(api, claims.stream())
-                .forEach(volume -> Optional.ofNullable(volume.getSpec().getNodeAffinity()).map(a -> a.getRequired())
-                        .ifPresent(from -> volumes.put(volume.getMetadata().getName(), from)));
-        return volumes;
     }
 }

@@ -15,6 +15,8 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
+import io.fabric8.kubernetes.api.model.storage.CSINode;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.Names;
@@ -176,7 +178,10 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
 
     @Override
     public Optional<PersistentVolumeClaim> persistentVolumeClaim(String namespace, String name) {
-        return get(PersistentVolumeClaim.class, namespace, name, () -> live.persistentVolumeClaim(namespace, name));
+        Supplier<Optional<PersistentVolumeClaim>> fetch = () -> live.persistentVolumeClaim(namespace, name);
+        return mode.isCached()
+                ? informers().persistentVolumeClaim(namespace, name).or(fetch)
+                : get(PersistentVolumeClaim.class, namespace, name, fetch);
     }
 
     @Override
@@ -188,6 +193,16 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
     public Optional<VolumeAttachment> volumeAttachment(String name) {
         return get(VolumeAttachment.class, null, name, () -> live.volumeAttachment(name));
     }
+
+    @Override
+    public Optional<CSINode> csiNode(String name) {
+        return mode == ReadMode.LIVE
+                ? get(CSINode.class, null, name, () -> live.csiNode(name))
+                : informers().csiNode(name);
+    }
+
+    @Override
+    public List<DeviceClass> deviceClasses() { return list(DeviceClass.class, null, "", live::deviceClasses); }
 
     @Override
     public Optional<StatefulSet> statefulSet(String namespace, String name) {

@@ -17,13 +17,13 @@ public enum ReadMode {
     LIVE,
 
     /**
-     * Used when a cached pass has found work to do. Like {@link #LIVE}, except that these come from the informer caches: the list of
+     * Used when a cached pass has found work to do. Like {@link #LIVE}, except that these come from the informer caches: CSINodes, the list of
      * NodeFences, the records of owners on which the group has nothing, and the workloads if the informer has the group's current pods.
      */
     LIVE_AFTER_EVENT,
 
     /**
-     * Groups, records, the group's pods, workloads, nodes and NodeFences come from the informer caches. Kinds without an
+     * Groups, records, the group's pods, workloads, claims, nodes and NodeFences come from the informer caches. Kinds without an
      * informer, such as Jobs and volumes, keep their last result until the next resync. Relocations, and pods that are selected
      * by other labels, are read live.
      */

@@ -27,7 +27,9 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
 import io.fabric8.kubernetes.api.model.storage.CSIDriver;
+import io.fabric8.kubernetes.api.model.storage.CSINode;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -181,6 +183,16 @@ public final class KubernetesApi implements Api, FencingApi, AdmissionApi, Secre
     }
 
     @Override
+    public Optional<CSINode> csiNode(String name) {
+        return find(() -> client.resources(CSINode.class).withName(name).get());
+    }
+
+    @Override
+    public List<DeviceClass> deviceClasses() {
+        return permitted(() -> client.resources(DeviceClass.class).list().getItems());
+    }
+
+    @Override
     public Optional<PersistentVolume> persistentVolume(String name) {
         return find(() -> client.persistentVolumes().withName(name).get());
     }
@@ -276,12 +288,12 @@ public final class KubernetesApi implements Api, FencingApi, AdmissionApi, Secre
         return permitted(() -> client.batch().v1().cronjobs().inNamespace(namespace).list().getItems());
     }
 
-    /** The chart of an earlier version gives no right to. */
+    /** Returns an empty list if RBAC forbids the request, as the chart of an earlier version may, or if the kind is not served. */
     private static <T> List<T> permitted(Supplier<List<T>> list) {
         try {
             return call(list);
         } catch (ApiException e) {
-            if (e.code() == HttpURLConnection.HTTP_FORBIDDEN) {
+            if (e.code() == HttpURLConnection.HTTP_FORBIDDEN || e.code() == HttpURLConnection.HTTP_NOT_FOUND) {
                 return List.of();
             }
             throw e;

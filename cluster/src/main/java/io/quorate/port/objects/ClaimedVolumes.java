@@ -12,9 +12,12 @@ import java.util.stream.Stream;
 /** Resolves a pod's PersistentVolumeClaims and their PersistentVolumes. Missing and unbound ones are skipped. */
 public final class ClaimedVolumes {
 
+    /** The annotation by which the scheduler assigns an unbound claim to a node. */
+    public static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
+
     private ClaimedVolumes() {}
 
-    static Stream<String> names(Pod pod) {
+    public static Stream<String> names(Pod pod) {
         return pod.getSpec().getVolumes().stream().map(Volume::getPersistentVolumeClaim).filter(Objects::nonNull)
                 .map(PersistentVolumeClaimVolumeSource::getClaimName);
     }

@@ -4,12 +4,15 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeStatus;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +38,11 @@ public final class ObjectTrimmer {
         object.getMetadata().setManagedFields(object instanceof Pod pod ? StatusWriters.trimmed(pod) : null);
         if (object instanceof Node node && node.getStatus() != null) {
             trimFields(node.getStatus());
+        }
+        if (object instanceof PersistentVolumeClaim && object.getMetadata().getAnnotations() != null) {
+            object.getMetadata().setAnnotations(object.getMetadata().getAnnotations().entrySet().stream()
+                    .filter(annotation -> annotation.getKey().equals(ClaimedVolumes.SELECTED_NODE))
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
         }
         if (object instanceof Pod pod && pod.getSpec() != null) {
             trimFields(pod.getSpec());

@@ -15,6 +15,8 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
+import io.fabric8.kubernetes.api.model.storage.CSINode;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.Names;
@@ -22,6 +24,7 @@ import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.port.InformerCache;
+import io.quorate.port.objects.ClaimedVolumes;
 import io.quorate.port.objects.OperatorScope;
 import io.quorate.port.objects.PodTemplates;
 import java.util.HashMap;
@@ -112,6 +115,20 @@ public final class ClusterSnapshot implements ReadOnlyApi, InformerCache {
 
     @Override
     public Optional<VolumeAttachment> volumeAttachment(String name) { return get(VolumeAttachment.class, null, name); }
+
+    @Override
+    public Optional<CSINode> csiNode(String name) { return get(CSINode.class, null, name); }
+
+    @Override
+    public List<DeviceClass> deviceClasses() { return all(DeviceClass.class); }
+
+    @Override
+    public List<Pod> podsUsing(String namespace, String claim) {
+        return inNamespace(Pod.class, namespace).stream()
+                .filter(pod -> labels(pod).containsKey(Names.GROUP_LABEL)
+                        && ClaimedVolumes.names(pod).anyMatch(claim::equals))
+                .toList();
+    }
 
     @Override
     public Optional<StatefulSet> statefulSet(String namespace, String name) {

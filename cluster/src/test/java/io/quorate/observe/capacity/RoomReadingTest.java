@@ -93,6 +93,29 @@ class RoomReadingTest {
     }
 
     @Test
+    void an_extended_resource_that_a_device_class_supplies_is_left_to_the_scheduler() {
+        own = pod("shop", "db-0", "db", "1, example.com/gpu: 1");
+        there("/apis/resource.k8s.io/v1/deviceclasses",
+                Map.of("items", List.of(Map.of("apiVersion", "resource.k8s.io/v1", "kind", "DeviceClass",
+                        "metadata", Map.of("name", "gpu"), "spec",
+                        Map.of("extendedResourceName", "example.com/gpu")))));
+        bound();
+
+        assertThat(room(List.of()).free()).containsOnlyKeys("cpu");
+    }
+
+    @Test
+    void each_other_pod_and_each_reservation_without_a_pod_counts_against_the_pod_limit() {
+        own = pod("shop", "db-0", "db", "");
+        bound(own, pod("shop", "web", "", ""), pod("shop", "a-0", "a", ""));
+        var small = Manifests.read("{metadata: {name: w1}, spec: {}, status: {allocatable: {pods: 4}}}", Node.class);
+
+        assertThat(seeker().on(small, record(List.of(allotted("shop/a", "uid-a", 0), allotted("shop/b", "uid-b", 0))))
+                .free())
+                .containsExactly(Map.entry("pods", 1000L));
+    }
+
+    @Test
     void more_may_be_asked_of_a_node_than_it_has() {
         bound(pod("shop", "web", "", "12"));
 

@@ -180,6 +180,9 @@ final class Impact {
         return declared().priority() > other.declared().priority() && failsBefore(other) && !other.isProvenByVotes()
                 && !other.isInDoubt()
                 && reservedNode().equals(Optional.of(node))
-                && allocation().map(Allocation::requests).equals(Optional.of(on(node).allocation().requests()));
+                && allocation().filter(held -> on(node).allocation().requests().entrySet().stream()
+                        .allMatch(asked -> asked.getKey().equals(Allocation.PODS)
+                                || held.demand(asked.getKey()) == asked.getValue())
+                        && !held.requests().isEmpty()).isPresent();
     }
 }

@@ -25,7 +25,7 @@ record Occupant(String node, Allocation allocation) {
     private ObservedNode.Room room(ObservedNode target, int sign) {
         var room = target.room();
         var free = new HashMap<>(room.free());
-        free.replaceAll((resource, amount) -> amount + sign * allocation.requests().getOrDefault(resource, 0L));
+        free.replaceAll((resource, amount) -> amount + sign * allocation.demand(resource));
         return room.withFree(free);
     }
 }

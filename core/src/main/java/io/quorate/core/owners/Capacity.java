@@ -1,6 +1,7 @@
 package io.quorate.core.owners;
 
 import io.quorate.core.reason.Reason;
+import io.quorate.core.record.Allocation;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.state.GroupState;
@@ -31,12 +32,18 @@ public final class Capacity {
 
     /** What the group's pods ask of a node, all together. */
     public static Map<String, Long> asked(List<ObservedPod> pods) {
-        return total(pods, Map.of());
+        return sum(byResource(pods));
     }
 
     /** Returns what the group would request of another node, where its pods are created from the current templates. */
     public static Map<String, Long> askedNext(GroupState state) {
-        return total(state.pods(), state.surroundings().nextPods().requests());
+        var pods = byResource(state.pods());
+        pods.putAll(state.surroundings().nextPods().requests());
+        var total = sum(pods);
+        if (!pods.isEmpty()) {
+            total.put(Allocation.PODS, pods.size() * THOUSANDTHS);
+        }
+        return total;
     }
 
     /**
@@ -53,7 +60,7 @@ public final class Capacity {
             for (var other : active.record().map(NodeRecord::allocations).orElse(List.of())) {
                 if (!other.groupUid().equals(state.declared().uid())
                         && next.room().listedBy().contains(other.group())) {
-                    total += other.requests().getOrDefault(ask.getKey(), 0L);
+                    total += other.demand(ask.getKey());
                 }
             }
             if (total > next.room().free().getOrDefault(ask.getKey(), Long.MAX_VALUE)) {
@@ -63,17 +70,28 @@ public final class Capacity {
         return Optional.empty();
     }
 
-    private static Map<String, Long> total(List<ObservedPod> pods, Map<String, Map<String, Long>> replacements) {
+    private static Map<String, Map<String, Long>> byResource(List<ObservedPod> pods) {
         var largest = new TreeMap<String, Map<String, Long>>();
         for (var pod : pods) {
             if (pod.wanted()) {
-                pod.requests().forEach((what, amount) -> largest
-                        .computeIfAbsent(pod.resource(), r -> new TreeMap<>()).merge(what, amount, Math::max));
+                largest.merge(pod.resource(), pod.requests(), Capacity::larger);
             }
         }
-        if (!replacements.isEmpty()) {
-            largest.putAll(replacements);
-        }
+        return largest;
+    }
+
+    private static Map<String, Long> larger(Map<String, Long> one, Map<String, Long> other) {
+        var larger = new TreeMap<>(one);
+        other.forEach((what, amount) -> larger.merge(what, amount, Math::max));
+        return larger;
+    }
+
+    /** Names a resource so that it can follow "too little". */
+    public static String describe(String resource) {
+        return resource.equals(Allocation.PODS) ? "capacity for pods" : resource;
+    }
+
+    private static Map<String, Long> sum(Map<String, Map<String, Long>> largest) {
         var sum = new TreeMap<String, Long>();
         largest.values().forEach(one -> one.forEach((what, amount) -> sum.merge(what, amount, Long::sum)));
         return sum;
@@ -94,7 +112,8 @@ public final class Capacity {
             if (ask.getValue() > free - kept) {
                 return Optional
                         .of(Refusal.passing("Start on " + node.name(), Reason.NoRoom,
-                                "Node " + node.name() + " has too little " + ask.getKey() + ": the group requests "
+                                "Node " + node.name() + " has too little " + describe(ask.getKey())
+                                        + ": the group requests "
                                         + amount(ask.getKey(), ask.getValue(), RoundingMode.UP) + ", and the node has "
                                         + amount(ask.getKey(), free, RoundingMode.DOWN) + " free"
                                         + (ask.getValue() <= free

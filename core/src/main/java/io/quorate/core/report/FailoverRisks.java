@@ -26,7 +26,8 @@ final class FailoverRisks {
         }
         Capacity.contested(s.state(), active, next)
                 .ifPresent(what -> risks.add(NextPods.unverified("Node " + next.name()
-                        + " has too little " + what + " for all groups that could move there from " + active.name()
+                        + " has too little " + Capacity.describe(what) + " for all groups that could move there from "
+                        + active.name()
                         + ".")));
         return risks;
     }
