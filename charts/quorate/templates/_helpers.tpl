@@ -248,6 +248,9 @@ spec:
 - apiGroups: [""]
   resources: [services] # objects that a group references; for other kinds, see quorate-watched
   verbs: [get]
+- apiGroups: [resource.k8s.io]
+  resources: [resourceclaims, resourceclaimtemplates] # to check before a move that they exist
+  verbs: [get]
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
   verbs: [list]

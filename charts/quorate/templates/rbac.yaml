@@ -21,6 +21,9 @@ rules:
 - apiGroups: [storage.k8s.io]
   resources: [csinodes] # to find out which nodes have the drivers of those volumes
   verbs: [get, list, watch]
+- apiGroups: [storage.k8s.io]
+  resources: [storageclasses, volumeattachments] # to check before a move that the next pod can get its volumes
+  verbs: [get]
 - apiGroups: [resource.k8s.io]
   resources: [deviceclasses] # to recognize the extended resources that only the scheduler can count
   verbs: [list]

@@ -49,6 +49,12 @@ record MoveRequest(ResourceGroup declared, Optional<String> to, Instant until) {
         if (to.isEmpty() && group.activeNode().isEmpty()) {
             throw new IllegalStateException("--away: " + group.name() + " is not active on any node." + explain);
         }
+        if (group.failover().hasReason(Reason.DependencyMissing, Reason.VolumeInUse)
+                && !to.equals(Optional.of(group.activeNode()))) {
+            throw new IllegalStateException(
+                    Sentences.join(group.name() + " could not start on another node.", group.failover().message())
+                            + explain);
+        }
         var candidates = group.owners().stream()
                 .filter(owner -> to.map(owner.node()::equals).orElse(!owner.node().equals(group.activeNode())))
                 .toList();

@@ -124,7 +124,13 @@ public final class ForecastReading {
                 .with(around.withTestimony(around.testimony().withUnavailableAgents(agentless))));
         return new Baseline(state, Declarations.blocksDrain(group),
                 doubt.or(() -> unsettled(group, status)).or(() -> mismatch(state, group, status)),
-                new OutageRisks(cluster, group, state)::of, answer);
+                outage -> missingDependency(group).or(() -> new OutageRisks(cluster, group, state).of(outage)), answer);
+    }
+
+    /** Of the objects that a pod refers to, the snapshot has only the claims and volumes. */
+    private static Optional<String> missingDependency(ResourceGroup group) {
+        return group.condition("ReadyToFailOver").filter(c -> Reason.DependencyMissing.matches(c.getReason()))
+                .map(Condition::getMessage);
     }
 
     private static ObservedNode asReported(ObservedNode node, OwnerStatus owner, Duration grace) {

@@ -117,6 +117,11 @@ public final class Observer {
 
     /** What is known about a group now; empty if the group is gone, or cannot be read. */
     public Optional<Observation> observe(CachingApi api, String namespace, String name, OptionalReads optional) {
+        return observe(api, namespace, name, optional, Depth.ROUTINE);
+    }
+
+    public Optional<Observation> observe(CachingApi api, String namespace, String name, OptionalReads optional,
+            Depth depth) {
         var found = api.group(namespace, name).filter(g -> g.getSpec() != null);
         if (found.isEmpty()) {
             podTimes.withTimes(namespace + "/" + name, List.of(), clock.instant(), heartbeats.now(),
@@ -132,9 +137,11 @@ public final class Observer {
         // A webhook may take its time to say no: it is asked only while nothing is to be done.
         var idle = own.areReady();
         var failingWebhook = idle ? gates.refusing(namespace) : Optional.<String>empty();
+        var routine = idle && failingWebhook.isEmpty() ? AdmissionDryRuns.When.IF_DUE : AdmissionDryRuns.When.NEVER;
         var forecast = optional.orElse(
-                () -> new NextPodReading(api, dryRuns, namespace, idle && failingWebhook.isEmpty()).read(own.makers(),
-                        own.wanted()),
+                () -> new NextPodReading(api, dryRuns, namespace,
+                        depth == Depth.PREFLIGHT ? AdmissionDryRuns.When.NOW : routine).read(own.makers(),
+                                own.wanted()),
                 () -> new NextPodReading.Forecast(own.wanted(), NextPods.UNKNOWN, Optional.empty()));
 
         var seen = new Seen(declared.uid(), unusedOwners(declared, record, own.observed()));
@@ -160,13 +167,14 @@ public final class Observer {
         var asked = optional.orElse(() -> new RelocationReading(api, relocated).of(group), List::<Relocation>of);
         var workloads = podReader.workloads(own, namespace, optional);
         var now = clock.instant();
-        var state = new GroupState(now, downAfter, declared, shown(group, recorded.value(), pods),
+        var unchecked = new GroupState(now, downAfter, declared, shown(group, recorded.value(), pods),
                 readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights, workloads,
                 new SurroundingsReading(api, readiness, optional).of(group, declared, record, seen.sights.values(),
                         asked, agents.observations(declared, record), agents.now(), withAgentVolume(pods),
                         freezeLimits(api, record, pods, optional),
                         failingWebhook.or(forecast::refusing),
                         ControlPlaneNodes.vital(api.cachedControlPlaneNodes()), forecast.nextPods(), now));
+        var state = new NextPodChecks(api, loads, optional, depth).addTo(unchecked, record, own.wanted());
         var complete = declared.pool().isEmpty()
                 ? quorums.answered(state, group, seen.nodes)
                 : withPool(api, state, group.getSpec().owners(), seen, seeker::suits,

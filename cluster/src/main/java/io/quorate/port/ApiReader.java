@@ -3,6 +3,7 @@ package io.quorate.port;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -67,6 +68,13 @@ public interface ApiReader {
 
     /** Lists the DeviceClasses. The list is empty if the cluster does not serve them, or if RBAC forbids the request. */
     List<DeviceClass> deviceClasses();
+
+    /**
+     * Returns an object that a pod refers to. A ConfigMap keeps its keys, but not their values.
+     *
+     * @param namespace null for a cluster-scoped kind
+     */
+    <T extends HasMetadata> Optional<T> referenced(Class<T> kind, String namespace, String name);
 
     Optional<StatefulSet> statefulSet(String namespace, String name);
 

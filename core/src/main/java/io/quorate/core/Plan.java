@@ -1,6 +1,12 @@
 package io.quorate.core;
 
+import io.quorate.core.record.Claim;
+import io.quorate.core.record.Lists;
+import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.report.Report;
+import io.quorate.core.state.GroupState;
+import io.quorate.core.state.NodeHealth;
+import io.quorate.core.step.Change;
 import io.quorate.core.step.Refusal;
 import io.quorate.core.step.Step;
 import java.time.Duration;
@@ -18,5 +24,14 @@ public record Plan(List<Step> steps, List<Refusal> refusals, Report report, Opti
     public Plan {
         steps = List.copyOf(steps);
         refusals = List.copyOf(refusals);
+    }
+
+    /** Returns whether the plan gives up a node that is online, for a move or because the workload fails there. */
+    public boolean leavesOnlineNode(GroupState state) {
+        return Lists.any(steps, step -> step instanceof Step.WriteRecord write && write.change() == Change.Released
+                && write.next().claim().filter(claim -> state.standing(claim.node()) == NodeHealth.ONLINE)
+                        .flatMap(Claim::left)
+                        .filter(why -> (why.moved() || why.failed()) && why != ReleaseReason.Remediation).isPresent()
+                && Lists.any(state.pods(), pod -> pod.node().isPresent() && !pod.deleted()));
     }
 }

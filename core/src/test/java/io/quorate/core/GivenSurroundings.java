@@ -2,6 +2,7 @@ package io.quorate.core;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.core.reason.Reason;
+import io.quorate.core.reason.Remedy;
 import io.quorate.core.state.NextPods;
 import io.quorate.core.state.PoolNodes;
 import io.quorate.core.state.Surroundings;
@@ -45,9 +46,9 @@ final class GivenSurroundings {
                 Set.copyOf(Given.texts(root.path("controlPlane"))), nextPods(root.path("next")), PoolNodes.NONE);
     }
 
-    /** {@code asks: {main: cpu 2}}, {@code unverified: [WORDS]}, {@code unreadable: [WORDS]} and {@code scheduled: [RESOURCE]}. */
+    /** {@code asks: {main: cpu 2}}, {@code unverified: [WORDS]}, {@code unreadable: [WORDS]}, {@code risks: {REASON: WORDS}} and {@code scheduled: [RESOURCE]}. */
     private static NextPods nextPods(JsonNode next) {
-        Given.only(next, Set.of("asks", "unverified", "unreadable", "scheduled"));
+        Given.only(next, Set.of("asks", "unverified", "unreadable", "risks", "scheduled"));
         return new NextPods(
                 next.path("asks").propertyStream()
                         .collect(Collectors.toMap(Map.Entry::getKey, e -> Given.amounts(e.getValue().asText()))),
@@ -55,7 +56,9 @@ final class GivenSurroundings {
                         Given.texts(next.path("unreadable")).stream()
                                 .map(why -> new NextPods.Risk(Reason.ReconcileFailed, why)))
                         .toList(),
-                Set.copyOf(Given.texts(next.path("scheduled"))));
+                Set.copyOf(Given.texts(next.path("scheduled"))))
+                .withRisks(next.path("risks").propertyStream().map(e -> new NextPods.Risk(Reason.valueOf(e.getKey()),
+                        e.getValue().asText(), List.of(new Remedy("Fix that", "true")))).toList());
     }
 
     /** {@code yes}, or {@code no: why}. */

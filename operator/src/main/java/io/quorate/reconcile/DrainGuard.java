@@ -1,5 +1,6 @@
 package io.quorate.reconcile;
 
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quorate.api.v1alpha1.OwnerStatus;
 import io.quorate.api.v1alpha1.ResourceGroup;
@@ -8,17 +9,20 @@ import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Sentences;
 import io.quorate.observe.node.Nodes;
 import io.quorate.observe.policy.Declarations;
+import io.quorate.observe.preflight.DrainPreflight;
 import io.quorate.observe.workload.PodReading;
-import io.quorate.port.ApiReader;
+import io.quorate.port.Api;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Decides whether the eviction of a pod would leave its group without a node. It goes by the status, so that a standby can answer. */
+/** Decides whether the eviction of a pod would leave its group without a node. It goes by the status and by live reads, so that a standby can answer. */
 public final class DrainGuard {
-    private final ApiReader api;
+    private final Api api;
 
-    public DrainGuard(ApiReader api) { this.api = api; }
+    public DrainGuard(Api api) { this.api = api; }
 
     /** Returns why the eviction has to wait. A pod outside a group costs one request. */
     public Optional<String> objection(String namespace, String podName) {
@@ -27,7 +31,7 @@ public final class DrainGuard {
                         .filter(group -> group.getSpec() != null && group.getStatus() != null
                                 && Declarations.blocksDrain(group))
                         .filter(group -> isBeingDrained(group.getStatus(), pod.getSpec().getNodeName())))
-                .flatMap(group -> obstacle(group).map(why -> message(group, why)));
+                .flatMap(group -> obstacle(group).map(why -> withWayOut(group, why)));
     }
 
     private static boolean mayBeRunning(Pod pod) {
@@ -48,29 +52,55 @@ public final class DrainGuard {
             return Optional.empty();
         }
         if (!"True".equals(quorate.get().getStatus())) {
-            return Optional.of(quorate.get().getMessage());
+            return Optional.of(noOwner(group, quorate.get().getMessage()));
         }
         var others = status.owners().stream().filter(owner -> !owner.node().equals(status.activeNode())).toList();
-        return others.stream().anyMatch(this::canTakeOver)
-                ? Optional.empty()
-                : Optional.of(Sentences.join(others.stream().map(owner -> owner.takeOver() == OwnerStatus.TakeOver.Ready
-                        ? "Node " + owner.node() + " has just become unavailable."
-                        : Objects.requireNonNullElse(owner.message(), "")).toList()));
+        // The Nodes are read too, because a platform may cordon all nodes and evict at once, before the status shows that.
+        var available = others.stream().filter(owner -> owner.takeOver() == OwnerStatus.TakeOver.Ready)
+                .flatMap(owner -> api.node(owner.node()).stream())
+                .filter(node -> Nodes.ready(node) && !Nodes.isDraining(node)).toList();
+        return available.isEmpty()
+                ? Optional.of(noOwner(group,
+                        Sentences.join(others.stream().map(owner -> owner.takeOver() == OwnerStatus.TakeOver.Ready
+                                ? "Node " + owner.node() + " has just become unavailable."
+                                : Objects.requireNonNullElse(owner.message(), "")).toList())))
+                : preflight(group, available);
     }
 
-    /** The Node is read too, because a platform may cordon all nodes and evict at once, before the status shows that. */
-    private boolean canTakeOver(OwnerStatus owner) {
-        return owner.takeOver() == OwnerStatus.TakeOver.Ready
-                && api.node(owner.node()).filter(n -> Nodes.ready(n) && !Nodes.isDraining(n)).isPresent();
+    private Optional<String> preflight(ResourceGroup group, List<Node> available) {
+        var preflight = new DrainPreflight(api, Declarations.of(group));
+        var everywhere = preflight.obstacle();
+        if (everywhere.isPresent()) {
+            return Optional.of(Sentences.join(
+                    "The next pod of ResourceGroup " + group.getMetadata().getName() + " could not start.",
+                    everywhere.get()));
+        }
+        var reasons = new ArrayList<String>();
+        for (var node : available) {
+            var why = preflight.obstacle(node);
+            if (why.isEmpty()) {
+                return Optional.empty();
+            }
+            reasons.add(
+                    "The pod could not start on " + node.getMetadata().getName() + Sentences.detail(why.get()) + ".");
+        }
+        return Optional.of(noOwner(group, Sentences.join(reasons)));
     }
 
-    private static String message(ResourceGroup group, String why) {
-        var name = group.getMetadata().getName();
+    private static String noOwner(ResourceGroup group, String why) {
         var remedy = Declarations.of(group).pool().map(pool -> "add a node that matches " + pool.selector())
                 .orElse("add a node to spec.nodes");
-        return Sentences.join("No other owner of ResourceGroup " + name + " can take over.", why,
-                "The drain continues once one can: make an owner available, or " + remedy + ".",
-                "To accept the downtime, run `kubectl -n " + group.getMetadata().getNamespace() + " patch rg " + name
-                        + " --type=merge -p '{\"spec\":{\"failover\":{\"blockDrain\":false}}}'`.");
+        return Sentences.join("No other owner of ResourceGroup " + group.getMetadata().getName() + " can take over.",
+                why,
+                "The drain continues once one can: make an owner available, or " + remedy + ".");
+    }
+
+    private static String withWayOut(ResourceGroup group, String why) {
+        return Sentences
+                .join(why,
+                        "To accept the downtime, run `"
+                                + Declarations.of(group).kubectl().run("patch rg " + group.getMetadata().getName()
+                                        + " --type=merge -p '{\"spec\":{\"failover\":{\"blockDrain\":false}}}'")
+                                + "`.");
     }
 }

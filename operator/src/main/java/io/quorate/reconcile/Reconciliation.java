@@ -8,6 +8,7 @@ import io.quorate.core.state.Recorded;
 import io.quorate.core.step.Change;
 import io.quorate.core.step.FailedSteps;
 import io.quorate.core.step.Step;
+import io.quorate.observe.Depth;
 import io.quorate.observe.OptionalReads;
 import io.quorate.observe.policy.Declarations;
 import io.quorate.port.ApiException;
@@ -122,7 +123,7 @@ public final class Reconciliation {
         }
         due.ifPresent(
                 why -> tracked.cache.resync(why == Requeue.PERIODIC ? TrackedGroup.RESYNC_INTERVAL : Duration.ZERO));
-        var cached = evaluate().filter(this::isSafeOnStaleData);
+        var cached = evaluate(Depth.ROUTINE).filter(this::isSafeOnStaleData);
         if (cached.isPresent()) {
             tracked.scheduleRequeue(cached.get(), due.isPresent());
             return cached;
@@ -164,16 +165,21 @@ public final class Reconciliation {
     }
 
     private Optional<Evaluation> planLive() {
-        var evaluation = evaluate();
+        var evaluation = evaluate(Depth.ROUTINE);
+        if (evaluation.filter(live -> live.plan().leavesOnlineNode(live.observation().state())).isPresent()) {
+            tracked.cache.beginLive();
+            evaluation = evaluate(Depth.PREFLIGHT);
+        }
         evaluation.ifPresent(live -> tracked.scheduleRequeue(live, true));
         return evaluation;
     }
 
     /** Returns empty if the group no longer exists or cannot be decoded. */
-    private Optional<Evaluation> evaluate() {
+    private Optional<Evaluation> evaluate(Depth depth) {
         var api = loop.reads.api(tracked.cache);
         var optional = new OptionalReads(tracked.failures.isPersistent());
-        return loop.observer.observe(api, group.getMetadata().getNamespace(), group.getMetadata().getName(), optional)
+        return loop.observer
+                .observe(api, group.getMetadata().getNamespace(), group.getMetadata().getName(), optional, depth)
                 .map(seen -> new Evaluation(seen, loop.planTimer.record(() -> Planner.plan(seen.state(), skipped)), api,
                         optional.error()));
     }

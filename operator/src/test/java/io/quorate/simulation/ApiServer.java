@@ -70,6 +70,8 @@ final class ApiServer implements Api, FencingApi {
     final Map<String, PersistentVolumeClaim> claims = new TreeMap<>();
     final Map<String, PersistentVolume> volumes = new TreeMap<>();
     final Map<String, CSINode> csiNodes = new TreeMap<>();
+    /** The ConfigMaps that are not records. */
+    final Map<String, ConfigMap> settings = new TreeMap<>();
     /** Whether its admission policies put new pods behind the gate. */
     boolean gating = true;
     /** Whether they have new pods wait for their node's agent. */
@@ -235,6 +237,11 @@ final class ApiServer implements Api, FencingApi {
 
     @Override
     public Optional<PersistentVolume> persistentVolume(String name) { return found(volumes, name); }
+
+    @Override
+    public <T extends HasMetadata> Optional<T> referenced(Class<T> kind, String namespace, String name) {
+        return found(settings, name).filter(kind::isInstance).map(kind::cast);
+    }
 
     @Override
     public List<Pod> podsOn(String node) { throw new UnsupportedOperationException("no method here declares nodes"); }

@@ -269,6 +269,11 @@ final class Connection implements Api, FencingApi {
     public List<DeviceClass> deviceClasses() { return read("deviceClasses", server::deviceClasses); }
 
     @Override
+    public <T extends HasMetadata> Optional<T> referenced(Class<T> kind, String namespace, String name) {
+        return read("referenced", () -> server.referenced(kind, namespace, name));
+    }
+
+    @Override
     public List<Pod> podsOn(String node) { return read("podsOn", () -> server.podsOn(node)); }
 
     @Override

@@ -17,3 +17,4 @@
 - {rule: a slow node is not lost between two renewals, file: core/state/LivenessTiming.java, find: "excess <= 0", replace: "true"}
 - {rule: a mass silence is believed later, file: core/state/LivenessTiming.java, find: "renewal.beforeMassSilence()", replace: "false"}
 - {rule: an uncertain interval gives a node more time, file: core/state/LivenessTiming.java, find: "possible.compareTo(slack) > 0", replace: "false"}
+- {rule: "preflight: a missing object prevents planned moves", file: core/state/NextPods.java, find: "reason != Reason.NotVerified", replace: "reason == Reason.ReconcileFailed"}

@@ -49,6 +49,14 @@ public final class AdmissionDryRuns {
         static final Result UNKNOWN = new Result(Optional.empty(), Optional.empty(), false);
     }
 
+    /** Determines when a dry run is made. */
+    public enum When {
+        /** While a pod is not ready: a webhook that hangs must not delay a start or a stop. */
+        NEVER, IF_DUE,
+        /** Before a running pod is stopped for a move. */
+        NOW
+    }
+
     /** The times are on the monotonic clock. */
     private record Entry(long generation, Result result, long checkedAt, long usedAt) {}
 
@@ -67,9 +75,8 @@ public final class AdmissionDryRuns {
      * Returns what is known about the workload's current template.
      *
      * @param differs whether the template has other scheduling rules than the running pod
-     * @param idle whether requests may be made. A webhook that hangs must not delay a start or a stop
      */
-    Result of(HasMetadata workload, Pod running, boolean differs, boolean idle) {
+    Result of(HasMetadata workload, Pod running, boolean differs, When when) {
         var meta = workload.getMetadata();
         var peers = entries.computeIfAbsent(meta.getNamespace(), _ -> new ConcurrentHashMap<>());
         var key = String.valueOf(meta.getUid());
@@ -77,13 +84,17 @@ public final class AdmissionDryRuns {
         var now = nanoTime.getAsLong();
         var last = peers.get(key);
         var current = last != null && last.generation() == generation;
-        if (!idle) {
-            return current ? last.result() : Result.UNKNOWN;
+        if (when == When.NEVER) {
+            // A rejection that is not checked again would prevent moves for ever.
+            return current
+                    ? new Result(last.result().admitted(), Optional.empty(), last.result().losesPin())
+                    : Result.UNKNOWN;
         }
         var entry = current
                 ? new Entry(generation, last.result(), last.checkedAt(), now)
                 : new Entry(generation, Result.UNKNOWN, now, now);
-        if (current ? isDue(last, peers.size(), now) : last != null || differs || peers.isEmpty()) {
+        if (when == When.NOW
+                || (current ? isDue(last, peers.size(), now) : last != null || differs || peers.isEmpty())) {
             entry = new Entry(generation, check(workload, running), now, now);
             peers.values().removeIf(peer -> now - peer.usedAt() > RETENTION.toNanos());
         }

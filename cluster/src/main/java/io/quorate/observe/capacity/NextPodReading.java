@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.core.reason.Reason;
+import io.quorate.core.reason.Remedy;
 import io.quorate.core.record.Workload;
 import io.quorate.core.state.NextPods;
 import io.quorate.observe.workload.PodReading;
@@ -35,19 +36,18 @@ public final class NextPodReading {
     private final ApiReader api;
     private final AdmissionDryRuns dryRuns;
     private final String namespace;
-    private final boolean idle;
+    private final AdmissionDryRuns.When when;
 
     private final List<Pod> next = new ArrayList<>();
     private final Map<String, Map<String, Long>> requests = new HashMap<>();
     private final List<NextPods.Risk> risks = new ArrayList<>();
     private Optional<String> refusing = Optional.empty();
 
-    /** @param idle whether all of the group's pods are ready, so that dry runs delay nothing */
-    public NextPodReading(ApiReader api, AdmissionDryRuns dryRuns, String namespace, boolean idle) {
+    public NextPodReading(ApiReader api, AdmissionDryRuns dryRuns, String namespace, AdmissionDryRuns.When when) {
         this.api = api;
         this.dryRuns = dryRuns;
         this.namespace = namespace;
-        this.idle = idle;
+        this.when = when;
     }
 
     /**
@@ -96,11 +96,15 @@ public final class NextPodReading {
     private Optional<Pod> replacement(String resource, HasMetadata workload, Pod current) {
         return TemplatePods.next(workload).map(template -> {
             var differs = !SchedulingRules.areEqual(template, current);
-            var admission = dryRuns.of(workload, current, differs, idle);
+            var admission = dryRuns.of(workload, current, differs, when);
             admission.rejection()
                     .ifPresent(why -> risks.addFirst(new NextPods.Risk(Reason.PodRefused,
                             "The API server rejected a dry run of the next pod of "
-                                    + workload.getKind() + " " + workload.getMetadata().getName() + ": " + why)));
+                                    + workload.getKind() + " " + workload.getMetadata().getName() + ": " + why,
+                            List.of(new Remedy(
+                                    "Correct the pod template, or make the rule that rejects it admit the operator's dry run of pod quorate-next-pod",
+                                    "kubectl -n " + namespace + " edit " + workload.getKind() + " "
+                                            + workload.getMetadata().getName())))));
             if (admission.losesPin()) {
                 refusing = Optional.of(
                         "a mutating policy or webhook rewrites spec.affinity.nodeAffinity when a pod is updated, which"

@@ -34,7 +34,7 @@ public final class NodeLoads {
      */
     record Load(String group, int priority, Map<String, Long> requests) {}
 
-    private record Entry(long readAt, List<Load> loads) {}
+    private record Entry(long readAt, List<Load> loads, List<ClaimUser> claimUsers) {}
 
     private final ApiReader api;
     private final LongSupplier nanoTime;
@@ -50,20 +50,28 @@ public final class NodeLoads {
      *
      * @param liveReadsSince when the group's latest live pass began, or the age limit that a later resync has set
      */
-    List<Load> of(String node, long liveReadsSince) {
+    List<Load> of(String node, long liveReadsSince) { return entry(node, liveReadsSince).loads(); }
+
+    /** Like {@link #of}, for the claims of the node's pods. */
+    public List<ClaimUser> claimUsers(String node, long liveReadsSince) {
+        return entry(node, liveReadsSince).claimUsers();
+    }
+
+    private Entry entry(String node, long liveReadsSince) {
         var now = nanoTime.getAsLong();
         var last = byNode.get(node);
         if (last != null && liveReadsSince - last.readAt() < MAX_AGE.toNanos()) {
-            return last.loads();
+            return last;
         }
-        var loads = sums(pods(node));
+        var pods = pods(node);
+        var next = new Entry(now, sums(pods), ClaimUser.of(pods));
         byNode.values().removeIf(entry -> now - entry.readAt() > RETENTION.toNanos());
-        byNode.put(node, new Entry(now, loads));
-        return loads;
+        byNode.put(node, next);
+        return next;
     }
 
     private static List<Load> sums(List<Pod> pods) {
-        return pods.stream().filter(p -> TERMINAL_PHASES.stream().noneMatch(e -> e.equals(p.getStatus().getPhase())))
+        return pods.stream().filter(p -> !hasTerminated(p))
                 .collect(Collectors.groupingBy(NodeLoads::group, Collectors.groupingBy(NodeLoads::priority,
                         Collectors.reducing(Map.of(),
                                 pod -> PodRequests.together(PodRequests.of(pod), Allocation.ONE_POD),
@@ -83,6 +91,10 @@ public final class NodeLoads {
             }
             throw e;
         }
+    }
+
+    static boolean hasTerminated(Pod pod) {
+        return TERMINAL_PHASES.stream().anyMatch(phase -> phase.equals(pod.getStatus().getPhase()));
     }
 
     static int priority(Pod pod) { return Objects.requireNonNullElse(pod.getSpec().getPriority(), 0); }

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.VolumeNodeAffinity;
+import io.quorate.core.owners.Capacity;
 import io.quorate.core.record.Allocation;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.spec.Declaration;
@@ -83,6 +84,17 @@ public final class RoomReading {
         private List<Barrier> schedulingBarriers(Node node) {
             return Stream.of(Barriers.of(node, pods, volumes).stream(), Barriers.promised(node, claims),
                     Barriers.taints(node, pods).stream()).flatMap(barriers -> barriers).toList();
+        }
+
+        /** Returns why the pods could not start on the node, without regard to the reservations of other groups. */
+        public Optional<String> obstacle(Node node) {
+            var room = on(node, Optional.empty());
+            var total = pods.stream().map(pod -> PodRequests.together(PodRequests.of(pod), Allocation.ONE_POD))
+                    .reduce(Map.of(), PodRequests::together);
+            return room.barriers().stream().map(Barrier::why).findFirst()
+                    .or(() -> new TreeSet<>(room.free().keySet()).stream()
+                            .filter(what -> total.get(what) > room.free().get(what)).findFirst()
+                            .map(what -> "it has too little " + Capacity.describe(what)));
         }
 
         /** What the node has for it. */

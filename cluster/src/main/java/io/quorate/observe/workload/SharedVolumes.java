@@ -11,6 +11,7 @@ import io.quorate.port.objects.AgentCsiDriver;
 import io.quorate.port.objects.Attachments;
 import io.quorate.port.objects.ClaimedVolumes;
 import io.quorate.port.objects.CsiVolume;
+import io.quorate.port.objects.UnsharedVolumes;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -43,14 +44,13 @@ public record SharedVolumes(Set<String> exclusiveDrivers) {
         exclusiveDrivers = Set.copyOf(exclusiveDrivers);
     }
 
-    /**
-     * Returns, by pod UID, the pod's first shared volume, preferably one that is certain. {@code ObjectTrimmer} must already have removed
-     * the pods' unshared inline volumes.
-     */
+    /** Returns, by pod UID, the pod's first shared volume, preferably one that is certain. */
     public Map<String, SharedVolume> of(ApiReader api, List<Pod> pods) {
         var shared = new HashMap<String, SharedVolume>();
         for (var pod : pods) {
-            pod.getSpec().getVolumes().stream().filter(v -> !AgentCsiDriver.isAgentVolume(v) && v.getHostPath() == null)
+            pod.getSpec().getVolumes().stream()
+                    .filter(v -> !AgentCsiDriver.isAgentVolume(v) && v.getHostPath() == null
+                            && !UnsharedVolumes.isUnshared(v, pod.getSpec()))
                     .flatMap(v -> whyShared(api, pod, v)
                             .map(why -> new SharedVolume("volume " + v.getName() + " " + why.reason(), why.certain()))
                             .stream())

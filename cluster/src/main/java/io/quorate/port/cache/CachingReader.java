@@ -204,6 +204,13 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
     @Override
     public List<DeviceClass> deviceClasses() { return list(DeviceClass.class, null, "", live::deviceClasses); }
 
+    /** The result is kept under another kind, because the ConfigMaps that have an informer are only the records. */
+    @Override
+    public <T extends HasMetadata> Optional<T> referenced(Class<T> kind, String namespace, String name) {
+        return get(HasMetadata.class, namespace, List.of(kind, name),
+                () -> live.referenced(kind, namespace, name).map(HasMetadata.class::cast)).map(kind::cast);
+    }
+
     @Override
     public Optional<StatefulSet> statefulSet(String namespace, String name) {
         return workload(StatefulSet.class, namespace, name, () -> live.statefulSet(namespace, name));

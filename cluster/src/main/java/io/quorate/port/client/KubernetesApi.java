@@ -193,6 +193,14 @@ public final class KubernetesApi implements Api, FencingApi, AdmissionApi, Secre
     }
 
     @Override
+    public <T extends HasMetadata> Optional<T> referenced(Class<T> kind, String namespace, String name) {
+        return find(() -> namespace == null
+                ? client.resources(kind).withName(name).get()
+                : client.resources(kind).inNamespace(namespace).withName(name).get())
+                .map(ObjectTrimmer::withoutContent);
+    }
+
+    @Override
     public Optional<PersistentVolume> persistentVolume(String name) {
         return find(() -> client.persistentVolumes().withName(name).get());
     }

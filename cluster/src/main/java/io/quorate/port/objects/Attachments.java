@@ -1,5 +1,6 @@
 package io.quorate.port.objects;
 
+import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
@@ -90,6 +91,12 @@ public final class Attachments {
                 .flatMap(v -> CsiVolume.of(v).stream())
                 .flatMap(v -> others.stream().flatMap(node -> api.volumeAttachment(v.attachmentName(node)).stream()))
                 .findFirst().map(Attachments::describe);
+    }
+
+    /** Returns whether the volume is attached to the node, and can be attached to only one node at a time. */
+    public static boolean isAttachedExclusively(ApiReader api, PersistentVolume volume, String node) {
+        return Collections.disjoint(volume.getSpec().getAccessModes(), MULTI_ATTACH)
+                && CsiVolume.of(volume).flatMap(csi -> api.volumeAttachment(csi.attachmentName(node))).isPresent();
     }
 
     private static String describe(VolumeAttachment attachment) {

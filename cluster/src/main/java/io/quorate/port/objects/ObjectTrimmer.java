@@ -1,5 +1,6 @@
 package io.quorate.port.objects;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
@@ -12,6 +13,7 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -58,6 +60,16 @@ public final class ObjectTrimmer {
         return object;
     }
 
+    /** Removes the annotations of an object, and the values of a ConfigMap. */
+    public static <R extends HasMetadata> R withoutContent(R object) {
+        object.getMetadata().setAnnotations(null);
+        if (object instanceof ConfigMap map) {
+            Stream.of(map.getData(), map.getBinaryData()).filter(Objects::nonNull)
+                    .forEach(data -> data.replaceAll((_, _) -> ""));
+        }
+        return object;
+    }
+
     /** The list of images is the largest part of a Node. */
     private static void trimFields(NodeStatus status) {
         status.setImages(null);
@@ -66,16 +78,24 @@ public final class ObjectTrimmer {
         status.setVolumesInUse(null);
     }
 
-    /** Keeps the fields that matter for scheduling and shared storage, and drops those that describe how the containers run. */
+    /** Keeps the fields that matter for scheduling, shared storage and the preflight check, and drops those that describe how the containers run. */
     private static void trimFields(PodSpec spec) {
-        spec.setVolumes(spec.getVolumes().stream().filter(v -> !UnsharedVolumes.isUnshared(v, spec)).toList());
+        spec.setVolumes(spec.getVolumes().stream().filter(v -> !UnsharedVolumes.isUnshared(v, spec) || hasDependency(v))
+                .toList());
         Stream.of(spec.getInitContainers(), spec.getContainers()).flatMap(List::stream)
                 .forEach(container -> trimFields(container, spec.getVolumes()));
     }
 
+    private static boolean hasDependency(Volume volume) {
+        return volume.getCsi() != null || volume.getEphemeral() != null
+                || ConfigMapUse.of(volume).findAny().isPresent();
+    }
+
     private static void trimFields(Container container, List<Volume> volumes) {
-        container.setEnv(List.of());
-        container.setEnvFrom(List.of());
+        container.setEnv(container.getEnv().stream().filter(variable -> ConfigMapUse.of(variable).findAny().isPresent())
+                .toList());
+        container.setEnvFrom(container.getEnvFrom().stream()
+                .filter(source -> ConfigMapUse.of(source).findAny().isPresent()).toList());
         container.setCommand(List.of());
         container.setArgs(List.of());
         container.setPorts(container.getPorts().stream().filter(p -> p.getHostPort() != null).toList());

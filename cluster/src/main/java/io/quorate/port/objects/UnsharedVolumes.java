@@ -8,11 +8,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Recognizes the volumes in a pod spec that two nodes never write: read-only ones, and those that belong to one pod. */
-final class UnsharedVolumes {
+public final class UnsharedVolumes {
 
     private UnsharedVolumes() {}
 
-    static boolean isUnshared(Volume volume, PodSpec spec) {
+    public static boolean isUnshared(Volume volume, PodSpec spec) {
         if (volume.getHostPath() != null) {
             return Stream.of(spec.getInitContainers(), spec.getContainers()).flatMap(List::stream)
                     .flatMap(container -> container.getVolumeMounts().stream())

@@ -23,10 +23,12 @@ import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.NodeFence;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.port.ApiException;
 import io.quorate.port.InformerCache;
 import io.quorate.port.objects.ClaimedVolumes;
 import io.quorate.port.objects.OperatorScope;
 import io.quorate.port.objects.PodTemplates;
+import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,6 +130,13 @@ public final class ClusterSnapshot implements ReadOnlyApi, InformerCache {
                 .filter(pod -> labels(pod).containsKey(Names.GROUP_LABEL)
                         && ClaimedVolumes.names(pod).anyMatch(claim::equals))
                 .toList();
+    }
+
+    /** Listing all ConfigMaps would be expensive, and the status of each group says which objects are missing. */
+    @Override
+    public <T extends HasMetadata> Optional<T> referenced(Class<T> kind, String namespace, String name) {
+        throw new ApiException(HttpURLConnection.HTTP_FORBIDDEN, false, "A snapshot has no " + kind.getSimpleName(),
+                null);
     }
 
     @Override

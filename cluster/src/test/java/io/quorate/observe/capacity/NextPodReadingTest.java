@@ -119,6 +119,8 @@ class NextPodReadingTest {
         pod.getSpec().setNodeName("w1");
         var found = new WorkloadReading.Found(new Workload.Valid("StatefulSet", name), Optional.empty(),
                 Optional.of(new WorkloadReading.Maker(null, Map.of("app", "db"))), Optional.empty(), Map.of());
-        return new NextPodReading(api, dryRuns, "shop", idle).read(Map.of("main", found), List.of(pod));
+        return new NextPodReading(api, dryRuns, "shop",
+                idle ? AdmissionDryRuns.When.IF_DUE : AdmissionDryRuns.When.NEVER)
+                .read(Map.of("main", found), List.of(pod));
     }
 }

@@ -36,6 +36,7 @@ public final class Advice {
         if (!managed) {
             steps.add(resume(s));
         }
+        s.state().surroundings().nextPods().risks().forEach(risk -> steps.addAll(risk.remedies()));
         var shortage = OwnerAdvice.shortage(s);
         shortage.filter(_ -> !s.quorum().yes() || s.list().isEmpty()).ifPresent(steps::add);
         steps.addAll(OwnerAdvice.of(s));

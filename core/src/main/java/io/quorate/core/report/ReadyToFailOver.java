@@ -64,6 +64,11 @@ record ReadyToFailOver(Condition condition, Optional<String> nextNode) {
         if (!s.quorum().yes()) {
             return Optional.of(TYPE.no(Reason.NotQuorate, s.quorum().words()));
         }
+        var missing = s.state().surroundings().nextPods().risk(Reason.DependencyMissing);
+        if (missing.isPresent()) {
+            return Optional.of(TYPE.no(Reason.DependencyMissing, Sentences
+                    .join("The next pod could not start, so Quorate makes no planned move.", missing.get().message())));
+        }
         var fatal = s.quorum().spare()
                 ? List.<String>of()
                 : Lists.filter(s.list(), n -> !Quorum.without(s.state(), s.list(), n).yes());

@@ -72,6 +72,9 @@ public final class RequeueAfter {
         if (again.wantsRoom(report, refusals)) {
             again.in(FOR_ROOM);
         }
+        if (again.awaitsDependency(refusals)) {
+            again.in(report.asked().isEmpty() ? FOR_ROOM : WAITING);
+        }
         if (Revocation.needsPolling(s) || again.awaitsFirstRenewal() || again.awaitsWatchEvent(report)) {
             again.in(DURING_FAILOVER);
         }
@@ -91,6 +94,11 @@ public final class RequeueAfter {
         return Lists.any(s.owners(), o -> o.reason() == Reason.NoRoom) && (Failback.wantsRoom(s)
                 || Lists.any(report.asked(), a -> a.phase() == Relocations.Phase.WAITING)
                 || Lists.any(refusals, r -> r.reason() == Reason.NoEligibleOwner));
+    }
+
+    /** Returns whether a move waits for an object that is not watched. */
+    private boolean awaitsDependency(List<Refusal> refusals) {
+        return Lists.any(refusals, r -> r.reason() == Reason.DependencyMissing || r.reason() == Reason.VolumeInUse);
     }
 
     /** Returns whether a seal becomes evidence once the node has missed a renewal. */

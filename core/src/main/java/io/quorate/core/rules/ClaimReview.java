@@ -12,6 +12,7 @@ import io.quorate.core.record.Evidence;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.ReleaseReason;
+import io.quorate.core.state.NextPods;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.step.Refusal;
 import java.util.Optional;
@@ -137,8 +138,8 @@ public final class ClaimReview {
         return around.refusing().map(
                 why -> Refusal.of("Start", Reason.PodRefused,
                         "The API server would reject the replacement pod: " + why))
-                .or(() -> Lists.find(around.nextPods().risks(), r -> r.reason() == Reason.ReconcileFailed)
-                        .map(r -> Refusal.of("Start", r.reason(), r.message())))
+                .or(() -> Lists.find(around.nextPods().risks(), NextPods.Risk::preventsMoves)
+                        .map(r -> Refusal.of("Start", r.reason(), r.message()).advising(r.remedies())))
                 .filter(_ -> !urgent(s) && s.record().held().map(Claim::node).filter(s::online).isPresent());
     }
 

@@ -1,9 +1,13 @@
 package io.quorate.core.state;
 
 import io.quorate.core.reason.Reason;
+import io.quorate.core.reason.Remedy;
+import io.quorate.core.record.Lists;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What is known about the pods that a group's workloads will create next.
@@ -17,14 +21,33 @@ public record NextPods(Map<String, Map<String, Long>> requests, List<Risk> risks
 
     public static final NextPods UNKNOWN = new NextPods(Map.of(), List.of(), Set.of());
 
-    /** @param reason {@code NotVerified}, {@code PodRefused} for a dry run, or {@code ReconcileFailed}, which also prevents planned moves */
-    public record Risk(Reason reason, String message) {}
+    /** @param reason {@code DependencyMissing}, {@code PodRefused} for a dry run, {@code VolumeInUse}, {@code ReconcileFailed} or {@code NotVerified} */
+    public record Risk(Reason reason, String message, List<Remedy> remedies) {
+
+        public Risk {
+            remedies = List.copyOf(remedies);
+        }
+
+        public Risk(Reason reason, String message) { this(reason, message, List.of()); }
+
+        /** Returns whether a running instance must not be stopped for a move. No risk delays the failover from a failed node. */
+        public boolean preventsMoves() {
+            return reason != Reason.NotVerified;
+        }
+    }
 
     public NextPods {
         requests = Map.copyOf(requests);
         risks = List.copyOf(risks);
         scheduled = Set.copyOf(scheduled);
     }
+
+    /** Returns a copy with risks that are graver than the known ones. */
+    public NextPods withRisks(List<Risk> graver) {
+        return new NextPods(requests, Stream.concat(graver.stream(), risks.stream()).toList(), scheduled);
+    }
+
+    public Optional<Risk> risk(Reason reason) { return Lists.find(risks, risk -> risk.reason() == reason); }
 
     public static Risk unverified(String message) {
         return new Risk(Reason.NotVerified, message);

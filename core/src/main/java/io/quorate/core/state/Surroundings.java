@@ -131,6 +131,11 @@ public record Surroundings(Map<String, Readiness> objects, Map<Set<String>, Read
                 podsWithAgentVolume, freezeLimits, wrong, refusing, vitalToControlPlane, nextPods, next);
     }
 
+    public Surroundings withNextPods(NextPods next) {
+        return new Surroundings(objects, sufficient, window, others, rivals, relocations, testimony, monotonicNow,
+                podsWithAgentVolume, freezeLimits, wrong, refusing, vitalToControlPlane, next, pool);
+    }
+
     public Surroundings withOthers(Map<String, Other> next) {
         return new Surroundings(objects, sufficient, window, next, rivals, relocations, testimony, monotonicNow,
                 podsWithAgentVolume, freezeLimits, wrong, refusing, vitalToControlPlane, nextPods, pool);

@@ -1,0 +1,24 @@
+steps: []
+verdict: YES — The group has 3 of 3 owners online and needs 2.
+active: "n1, epoch 3"
+resources:
+  - "main: db-0 Ready"
+conditions:
+  Ready: TRUE Active — The group is active on n1 under epoch 3.
+  Quorate: TRUE Majority — The group has 3 of 3 owners online and needs 2.
+  Active: TRUE InstancesReady — db-0 is ready on n1.
+  Exclusive: TRUE NoOtherInstance — No other instance can be running.
+  Suspended: FALSE Quorate
+  Stalled: FALSE NoPersonNeeded
+  ReadyToFailOver: "UNKNOWN VolumeInUse — If n1 fails, the group tries n2 once n1 is fenced. Pod editor holds the volume."
+votes:
+  n1: "counted, ACTIVE Claimed"
+  n2: "counted, READY Eligible"
+  n3: "counted, READY Eligible"
+not done:
+  - "Move (Relocation): VolumeInUse — Pod editor holds the volume."
+advice:
+  - Fix that — true
+relocations:
+  - move WAITING — Pod editor holds the volume.
+look again: 15s
