@@ -8,6 +8,7 @@ import io.quorate.api.v1alpha1.OwnerStatus;
 import io.quorate.api.v1alpha1.OwnersSpec;
 import io.quorate.api.v1alpha1.Relocation;
 import io.quorate.api.v1alpha1.ResourceGroup;
+import io.quorate.core.owners.Capacity;
 import io.quorate.core.owners.OwnerSelection;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.record.Claim;
@@ -200,12 +201,17 @@ public final class Observer {
         if (need == OwnerSelection.Need.NONE) {
             return own;
         }
-        var search = pool.search(api.cachedNodes(), own, need, suits);
+        var search = pool.search(api.cachedNodes(), situation, need, suits);
+        var wanted = PoolReading.wanted(own);
         for (var name : search.shortlist()) {
+            if (wanted == 0) {
+                break;
+            }
             var unreadable = seen.unreadable.size();
             var candidate = read.apply(name);
             if (seen.unreadable.size() == unreadable) {
                 seen.sights.put(name, candidate);
+                wanted -= Capacity.fits(own, candidate) ? 1 : 0;
             } else {
                 // As an owner, a node whose record cannot be read would block the group.
                 seen.nodes.remove(name);

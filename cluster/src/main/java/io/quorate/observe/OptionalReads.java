@@ -49,7 +49,8 @@ public final class OptionalReads {
     NextPods qualify(NextPods nextPods) {
         return error
                 .map(_ -> new NextPods(nextPods.requests(), List.of(new NextPods.Risk(Reason.ReconcileFailed,
-                        "Quorate cannot read everything that the group depends on.")), nextPods.scheduled()))
+                        "Quorate cannot read everything that the group depends on.")), nextPods.scheduled(),
+                        nextPods.failures()))
                 .orElse(nextPods);
     }
 

@@ -2,10 +2,13 @@ package io.quorate.observe;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.quorate.api.v1alpha1.OwnersSpec;
+import io.quorate.core.owners.FailureBackoff;
 import io.quorate.core.owners.OwnerCandidates;
 import io.quorate.core.owners.OwnerSelection;
+import io.quorate.core.owners.Situation;
 import io.quorate.core.state.Agents;
 import io.quorate.core.state.GroupState;
+import io.quorate.core.state.ObservedPod;
 import io.quorate.core.state.PoolNodes.PoolNode;
 import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.observe.node.Nodes;
@@ -30,10 +33,13 @@ final class PoolReading {
     private final Heartbeats heartbeats;
 
     /**
-     * @param shortlist the few nodes that are worth reading in full
+     * @param shortlist the nodes that are worth reading in full, the best first
      * @param matching how many nodes match the selector
      */
     record Search(List<String> shortlist, int matching) {}
+
+    /** How many candidates are read in search of free capacity while a group has no node to start on. */
+    private static final int MAX_READS = 50;
 
     /** @param turn how many better candidates of the same kind have the same value of {@code spreadBy} */
     private record Entry(String name, int flaws, String domain, long tieBreaker, int turn) {}
@@ -55,28 +61,36 @@ final class PoolReading {
      *
      * @param suits whether the group's pods could be scheduled on a node
      */
-    Search search(Stream<Node> all, GroupState state, OwnerSelection.Need need, Predicate<Node> suits) {
+    Search search(Stream<Node> all, Situation situation, OwnerSelection.Need need, Predicate<Node> suits) {
+        var state = situation.state();
+        var stranded = situation.successor().isEmpty() && state.pods().stream().noneMatch(ObservedPod::ready);
         var matching = all.filter(this::matches).toList();
         var turns = new HashMap<List<Object>, Integer>();
         var shortlist = matching.stream()
                 .filter(node -> !state.nodes().containsKey(name(node)) && isUp(node, state.downAfter()))
                 .filter(node -> need == OwnerSelection.Need.ANY || suits.test(node))
-                .map(node -> new Entry(name(node), flaws(node, suits), domain(node),
+                .map(node -> new Entry(name(node), flaws(node, situation, suits), domain(node),
                         OwnerCandidates.tieBreaker(state.declared().uid(), name(node)), 0))
                 .sorted(Comparator.comparingLong(Entry::tieBreaker))
                 .map(e -> new Entry(e.name(), e.flaws(), e.domain(), e.tieBreaker(),
                         turns.merge(List.of(e.flaws(), e.domain()), 1, Integer::sum)))
                 .sorted(Comparator.comparingInt(Entry::flaws).thenComparingInt(Entry::turn))
-                .limit(2L * state.declared().pool().orElseThrow().count()).map(Entry::name).toList();
+                .limit(stranded ? MAX_READS : wanted(state)).map(Entry::name).toList();
         return new Search(shortlist, matching.size());
+    }
+
+    /** Returns how many candidates with free capacity are enough to choose from. */
+    static int wanted(GroupState state) {
+        return 2 * state.declared().pool().orElseThrow().count();
     }
 
     private boolean isUp(Node node, Duration downAfter) {
         return Nodes.ready(node) && !Nodes.isDraining(node) && heartbeats.of(name(node)).isAlive(downAfter);
     }
 
-    private int flaws(Node node, Predicate<Node> suits) {
-        return (agents.presence(name(node)) == Agents.Presence.CONNECTED ? 0 : 2) + (suits.test(node) ? 0 : 1);
+    private int flaws(Node node, Situation situation, Predicate<Node> suits) {
+        return (agents.presence(name(node)) == Agents.Presence.CONNECTED ? 0 : 4) + (suits.test(node) ? 0 : 2)
+                + (FailureBackoff.of(situation.state(), situation.record(), name(node), "").isPresent() ? 1 : 0);
     }
 
     private boolean matches(Node node) {

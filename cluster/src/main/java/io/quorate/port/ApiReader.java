@@ -106,4 +106,7 @@ public interface ApiReader {
 
     /** Lists the events with this reason about an object of a built-in kind. By default Kubernetes keeps events for an hour. */
     List<Event> events(String namespace, String kind, String name, String reason);
+
+    /** Lists all events about a pod. */
+    List<Event> podEvents(String namespace, String uid);
 }

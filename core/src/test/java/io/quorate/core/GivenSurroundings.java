@@ -5,6 +5,7 @@ import io.quorate.core.reason.Reason;
 import io.quorate.core.reason.Remedy;
 import io.quorate.core.state.NextPods;
 import io.quorate.core.state.PoolNodes;
+import io.quorate.core.state.StartFailure;
 import io.quorate.core.state.Surroundings;
 import io.quorate.core.state.Surroundings.CalendarWindow;
 import io.quorate.core.state.Surroundings.Other;
@@ -46,9 +47,9 @@ final class GivenSurroundings {
                 Set.copyOf(Given.texts(root.path("controlPlane"))), nextPods(root.path("next")), PoolNodes.NONE);
     }
 
-    /** {@code asks: {main: cpu 2}}, {@code unverified: [WORDS]}, {@code unreadable: [WORDS]}, {@code risks: {REASON: WORDS}} and {@code scheduled: [RESOURCE]}. */
+    /** {@code asks: {main: cpu 2}}, {@code unverified: [WORDS]}, {@code unreadable: [WORDS]}, {@code risks: {REASON: WORDS}}, {@code failures: {POD: "SETUP WORDS"}} and {@code scheduled: [RESOURCE]}. */
     private static NextPods nextPods(JsonNode next) {
-        Given.only(next, Set.of("asks", "unverified", "unreadable", "risks", "scheduled"));
+        Given.only(next, Set.of("asks", "unverified", "unreadable", "risks", "failures", "scheduled"));
         return new NextPods(
                 next.path("asks").propertyStream()
                         .collect(Collectors.toMap(Map.Entry::getKey, e -> Given.amounts(e.getValue().asText()))),
@@ -58,7 +59,14 @@ final class GivenSurroundings {
                         .toList(),
                 Set.copyOf(Given.texts(next.path("scheduled"))))
                 .withRisks(next.path("risks").propertyStream().map(e -> new NextPods.Risk(Reason.valueOf(e.getKey()),
-                        e.getValue().asText(), List.of(new Remedy("Fix that", "true")))).toList());
+                        e.getValue().asText(), List.of(new Remedy("Fix that", "true")))).toList())
+                .withFailures(next.path("failures").propertyStream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, e -> failure(e.getValue().asText()))));
+    }
+
+    private static StartFailure failure(String text) {
+        var words = text.split(" ", 2);
+        return new StartFailure(StartFailure.Kind.valueOf(words[0]), words[1]);
     }
 
     /** {@code yes}, or {@code no: why}. */

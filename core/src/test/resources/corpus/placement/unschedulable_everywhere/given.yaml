@@ -4,8 +4,8 @@ record:
   epoch: 3
   claim: held n214
   avoided:
-  - n202 for 4m because Unschedulable
-  - n208 for 4m because Unschedulable
+  - "n202 for 4m because Unschedulable: Too many pods"
+  - "n208 for 4m because Unschedulable: Too many pods"
   instances:
   - db-0 on n214, unready
 pods:

@@ -35,6 +35,7 @@ import io.quorate.port.FencingApi;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,8 @@ final class ApiServer implements Api, FencingApi {
     final Map<String, PersistentVolumeClaim> claims = new TreeMap<>();
     final Map<String, PersistentVolume> volumes = new TreeMap<>();
     final Map<String, CSINode> csiNodes = new TreeMap<>();
+    /** The latest event about each pod, by its UID. */
+    final Map<String, Event> podEvents = new HashMap<>();
     /** The ConfigMaps that are not records. */
     final Map<String, ConfigMap> settings = new TreeMap<>();
     /** Whether its admission policies put new pods behind the gate. */
@@ -433,6 +436,11 @@ final class ApiServer implements Api, FencingApi {
         }
         var before = pod(namespace, name).orElseThrow(() -> notFound(name));
         store(Shapes.givenUp(JsonPatch.apply(before, JsonPatch.without(patch, "op", "add")), now()));
+    }
+
+    @Override
+    public List<Event> podEvents(String namespace, String uid) {
+        return Stream.ofNullable(podEvents.get(uid)).toList();
     }
 
     @Override

@@ -214,6 +214,11 @@ final class Connection implements Api, FencingApi {
     }
 
     @Override
+    public List<Event> podEvents(String namespace, String uid) {
+        return read("podEvents", () -> server.podEvents(namespace, uid));
+    }
+
+    @Override
     public List<Event> events(String namespace, String kind, String name, String reason) {
         return read("events", () -> server.events(namespace, kind, name, reason));
     }

@@ -98,3 +98,4 @@
 - {rule: "storage: a lost kubelet unmounts nothing", file: core/owners/LateWrites.java, find: "s.online(instance.node()) &&", replace: ""}
 - {rule: "storage: a watched pod whose agent is gone waits for the seal", file: core/owners/LateWrites.java, find: "agents.seal().isObstructed() && agents.seal().permanentVotes()", replace: "true"}
 - {rule: "storage: a disconnected agent may still have an armed watchdog", file: core/owners/LateWrites.java, find: "&& agents.seal().permanentVotes()", replace: ""}
+- {rule: "pool: rejections do not lead through the whole pool", file: core/owners/Vacancy.java, find: "rejections.size() <= 2 * OwnerSelection.count(s)", replace: "true"}

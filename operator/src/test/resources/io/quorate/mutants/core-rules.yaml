@@ -179,3 +179,4 @@
 - {rule: "storage: a network mount above a host path counts", file: core/rules/VolumeRecordUpdates.java, find: "asDirectory(one).startsWith(asDirectory(other)) ||", replace: ""}
 - {rule: "storage: no epoch is skipped before the unmount", file: core/rules/NodeUpkeep.java, find: "LateWrites.usesWatchdog(s, i)", replace: "false"}
 - {rule: "storage: a change of owners skips no epoch before the unmount", file: core/rules/OwnerChange.java, find: "NodeUpkeep.maySkipEpoch(s)", replace: "true"}
+- {rule: "a cause that is the same everywhere blames no node", file: core/rules/StartTimeout.java, find: " && !failsEverywhere(s, p)", replace: ""}

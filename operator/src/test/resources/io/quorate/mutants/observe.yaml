@@ -71,7 +71,7 @@
 - {rule: a pod past its gate is never stale, file: observe/workload/PodReading.java, find: "gate && stale, PodRequests", replace: "stale, PodRequests"}
 - {rule: only an ephemeral container that has ended has stopped, file: observe/workload/PodReading.java, find: "return last.isPresent() && status.getState() != null && status.getState().getRunning() == null", replace: "return last.isPresent()"}
 - {rule: who is about to be given room is not unschedulable, file: observe/workload/PodReading.java, find: "(nominated == null || nominated.isEmpty())", replace: "true"}
-- {rule: who waits for a volume that is being made is not unschedulable, file: observe/workload/PodReading.java, find: "(c.getMessage() == null || EVERYWHERE.stream().noneMatch(c.getMessage()::contains))", replace: "true"}
+- {rule: who waits for a volume that is being made is not unschedulable, file: observe/workload/PodReading.java, find: "(c.getMessage() == null || !StartFailures.concernsAllNodes(c.getMessage()))", replace: "true"}
 - {rule: failures of init containers count, file: observe/workload/PodReading.java, find: "return Stream.concat(pod.getStatus().getInitContainerStatuses().stream(), pod.getStatus().getContainerStatuses().stream());", replace: "return pod.getStatus().getContainerStatuses().stream();"}
 - {rule: a deletion is timed from when it was first seen, file: observe/workload/PodTimes.java, find: "new Sample(Math.min(f.at(), current.at()), f.firstSeen())", replace: "current"}
 - {rule: while nobody could tell of a stop none is overdue, file: observe/workload/PodTimes.java, find: ".filter(t -> t.firstSeen() >= heartbeats.aliveSince(pod.node().orElse(\"\")))", replace: ""}

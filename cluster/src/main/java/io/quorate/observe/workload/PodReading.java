@@ -37,12 +37,6 @@ public final class PodReading {
 
     /** Of a scheduler's message, which tells of each kind of node: it goes into records and conditions. */
     private static final int LONGEST = 1024;
-    /**
-     * In the scheduler's words: a volume that is made before its pod has a node, and is not there yet; or there is something
-     * wrong with the claim itself.
-     */
-    private static final List<String> EVERYWHERE = List.of("unbound immediate PersistentVolumeClaims",
-            "persistentvolumeclaim \"");
 
     private PodReading() {}
 
@@ -210,7 +204,7 @@ public final class PodReading {
         return (nominated == null || nominated.isEmpty()) && pod.getStatus().getConditions().stream()
                 .anyMatch(c -> c.getType().equals("PodScheduled") && "False".equals(c.getStatus())
                         && "Unschedulable".equals(c.getReason())
-                        && (c.getMessage() == null || EVERYWHERE.stream().noneMatch(c.getMessage()::contains)));
+                        && (c.getMessage() == null || !StartFailures.concernsAllNodes(c.getMessage())));
     }
 
     /** Why it does not get on, in the words of scheduler or kubelet. */

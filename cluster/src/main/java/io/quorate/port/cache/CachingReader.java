@@ -297,6 +297,11 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
     public List<FencingMethod> fencingMethods() { return Unreadable.without(informers().fencingMethods()); }
 
     @Override
+    public List<Event> podEvents(String namespace, String uid) {
+        return list(Event.class, namespace, uid, () -> live.podEvents(namespace, uid));
+    }
+
+    @Override
     public List<Event> events(String namespace, String kind, String name, String reason) {
         return list(Event.class, namespace, List.of(kind, name, reason),
                 () -> live.events(namespace, kind, name, reason));

@@ -420,6 +420,12 @@ public final class KubernetesApi implements Api, FencingApi, AdmissionApi, Secre
     }
 
     @Override
+    public List<Event> podEvents(String namespace, String uid) {
+        return call(() -> client.v1().events().inNamespace(namespace).withField("involvedObject.uid", uid).list()
+                .getItems());
+    }
+
+    @Override
     public List<Event> events(String namespace, String kind, String name, String reason) {
         return call(() -> client.v1().events().inNamespace(namespace).withField("involvedObject.kind", kind)
                 .withField("involvedObject.name", name).withField("reason", reason).list().getItems());

@@ -218,6 +218,9 @@ public final class ClusterSnapshot implements ReadOnlyApi, InformerCache {
     public List<Event> events(String namespace, String kind, String name, String reason) { return List.of(); }
 
     @Override
+    public List<Event> podEvents(String namespace, String uid) { return List.of(); }
+
+    @Override
     public <T extends HasMetadata> Optional<T> workload(Class<T> kind, String namespace, String name) {
         return get(kind, namespace, name).filter(workload -> PodTemplates.group(workload).isPresent());
     }

@@ -97,6 +97,10 @@ public final class Capacity {
         return sum;
     }
 
+    public static boolean fits(GroupState state, ObservedNode node) {
+        return bar(state, node, askedNext(state)).isEmpty();
+    }
+
     /** Why the node has too little for what is {@link #asked}. */
     static Optional<Refusal> bar(GroupState state, ObservedNode node, Map<String, Long> asked) {
         for (var ask : asked.entrySet()) {

@@ -88,6 +88,7 @@ public final class OwnerCandidates {
         return Comparator.<String, Boolean>comparing(n -> !runsWorkload(state, n))
                 .thenComparing(n -> !canRun(state, record, n))
                 .thenComparing(n -> facts(state, n).agent())
+                .thenComparing(n -> FailureBackoff.of(state, record, n, "").isPresent())
                 .thenComparing(n -> !state.node(n).room().softTaints().isEmpty())
                 .thenComparingInt(n -> Collections.frequency(domains, facts(state, n).domain()))
                 .thenComparingLong(n -> tieBreaker(state.declared().uid(), n));

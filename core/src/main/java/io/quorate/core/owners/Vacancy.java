@@ -1,6 +1,7 @@
 package io.quorate.core.owners;
 
 import io.quorate.core.reason.Reason;
+import io.quorate.core.record.Lists;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.state.Agents;
 import io.quorate.core.state.NodeHealth;
@@ -56,7 +57,14 @@ public record Vacancy(String node, Cause cause) {
                 && s.state().surroundings().podHasAgentVolume()) {
             return Optional.of(Cause.NO_AGENT);
         }
-        return Optional.of(Cause.CANNOT_RUN).filter(_ -> isUseless(s, owner));
+        return Optional.of(Cause.CANNOT_RUN).filter(_ -> isUseless(s, owner) || hasRejected(s, owner));
+    }
+
+    /** Many rejections in a short time suggest that all nodes would do the same, so the group does not try the whole pool. */
+    private static boolean hasRejected(Situation s, Owner owner) {
+        var rejections = s.record().rejections(s.state().now());
+        return rejections.size() <= 2 * OwnerSelection.count(s)
+                && Lists.any(rejections, rejection -> rejection.node().equals(owner.node()));
     }
 
     /** Labels and volumes rarely change. Taints and free capacity do, so they count only while no owner can take over. */

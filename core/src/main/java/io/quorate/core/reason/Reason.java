@@ -103,6 +103,7 @@ public enum Reason {
     Soaking(INFO, "The target of a failback has not been up for long enough."),
     SomeOnlyVote(INFO, "Some selected owners cannot run the group, and only vote."),
     SpecUnreadable(NEEDS_PERSON, "This version of the operator cannot read the group's spec."),
+    StartFailed(NEEDS_PERSON, "The scheduler or a kubelet keeps rejecting the pod, or cannot set it up."),
     StartLoop(WARNING, "Pods keep ending before they are ready, so the next start is delayed."),
     Starting(INFO, "A pod is starting."),
     StopNotProven(INFO, "Quorum is lost, but an instance is not proven stopped yet."),

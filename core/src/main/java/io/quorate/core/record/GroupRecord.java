@@ -150,8 +150,15 @@ public record GroupRecord(long epoch, List<String> owners, Optional<Claim> claim
                 finished);
     }
 
+    /** Returns the nodes that are still avoided because they have rejected a pod, the latest last. */
+    public List<Avoidance> rejections(Instant now) {
+        return Lists.filter(avoided, a -> a.isRejection() && a.until().isAfter(now));
+    }
+
+    /** Also drops the entries that expired before the claim's last change, so that they do not pile up as a pool changes. */
     public GroupRecord avoid(Avoidance one) {
-        var next = new ArrayList<>(avoided.stream().filter(a -> !a.node().equals(one.node())).toList());
+        var next = new ArrayList<>(
+                avoided.stream().filter(a -> !a.node().equals(one.node()) && a.until().isAfter(since)).toList());
         next.add(one);
         return withAvoided(next);
     }

@@ -11,6 +11,7 @@ import io.quorate.core.record.Lists;
 import io.quorate.core.record.Workload;
 import io.quorate.core.rules.ClaimReview;
 import io.quorate.core.rules.Failback;
+import io.quorate.core.rules.FailedStart;
 import io.quorate.core.rules.Revocation;
 import io.quorate.core.rules.StartBlockers;
 import io.quorate.core.rules.StartTimeout;
@@ -85,6 +86,7 @@ public final class RequeueAfter {
         if (again.waits(report) || ClaimReview.urgent(s) || Stopping.lingers(s)) {
             again.in(WAITING);
             s.record().unsettled().forEach(i -> WorkloadFailure.refused(s, i).ifPresent(again::at));
+            s.record().unsettled().forEach(i -> FailedStart.deadlines(s, i).forEach(again::at));
         }
         return again.soonest;
     }

@@ -17,6 +17,7 @@ import io.quorate.core.record.Lists;
 import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.record.Sentences;
 import io.quorate.core.report.Report.Doubt;
+import io.quorate.core.rules.FailedStart;
 import io.quorate.core.rules.Failover;
 import io.quorate.core.rules.NextPod;
 import io.quorate.core.rules.OwnerChange;
@@ -81,7 +82,8 @@ final class StalledCondition {
 
     private static Optional<Refusal> cannotStart(Situation s) {
         var hosts = Lists.filter(s.owners(), o -> s.mayRun(o.node()) && s.online(o.node()));
-        return NextPod.stuck(s).or(() -> unplaced(s, hosts)).or(() -> cordoned(s, hosts)).or(() -> avoided(s, hosts));
+        return NextPod.stuck(s).or(() -> FailedStart.dependency(s)).or(() -> unplaced(s, hosts))
+                .or(() -> cordoned(s, hosts)).or(() -> avoided(s, hosts)).or(() -> FailedStart.stuck(s));
     }
 
     /** A selector that matches too few nodes stalls the group only once an autoscaler has had time to add some. */
@@ -220,11 +222,20 @@ final class StalledCondition {
                 ? refuse(Reason.AllOwnersAvoided, "The group has failed on every online owner. " + there.stream()
                         .map(o -> o.reason() == Reason.Avoided
                                 ? o.message()
-                                : "It did not start successfully on " + o.node() + ".")
+                                : "It did not start successfully on " + o.node() + Sentences.detail(words(s, o.node()))
+                                        + ".")
                         .collect(Collectors.joining(" "))
-                        + " Check the pod's logs and events, and fix the cause. Then create a"
+                        + (s.record().rejections(s.state().now()).isEmpty()
+                                ? " Check the pod's logs and events, and fix the cause."
+                                : " Fix the cause, or add an owner that can run the pod.")
+                        + " Then create a"
                         + " Relocation with spec.to to start on a node immediately.")
                 : Optional.empty();
+    }
+
+    private static String words(Situation s, String node) {
+        return Lists.find(s.record().unsettled(), i -> i.node().equals(node)).flatMap(s::pod)
+                .map(pod -> FailedStart.words(s, pod)).orElse("");
     }
 
     private static Optional<Refusal> refuse(Reason reason, String message) {

@@ -6,7 +6,9 @@ import io.quorate.core.reason.Remedy;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
+import io.quorate.core.record.Sentences;
 import io.quorate.core.record.Workload;
+import io.quorate.core.state.StartFailure;
 import io.quorate.core.step.Refusal;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -92,12 +94,19 @@ public final class StartLoop {
     static Optional<Instance> exhausted(Situation s) {
         for (var resource : s.declared().resources()) {
             var failed = failedStarts(s, resource.name());
-            if (failed.size() >= LIMIT && misplaced(s, failed).isEmpty()
+            if (failed.size() >= DELAY_FROM && (failed.size() >= LIMIT || rejection(s, failed.getLast()).isPresent())
+                    && misplaced(s, failed).isEmpty()
                     && s.record().unsettled(resource.name()).isEmpty()) {
                 return Optional.of(failed.getLast());
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the kubelet's words if it has refused to admit the pod. The node is then left without further delays. */
+    static Optional<String> rejection(Situation s, Instance failed) {
+        return s.state().surroundings().nextPods().failure(failed.podUid())
+                .filter(f -> f.kind() == StartFailure.Kind.REJECTED).map(StartFailure::words);
     }
 
     /** Returns the cause if a loop has outlasted the limit, and so needs an administrator. */
@@ -118,7 +127,8 @@ public final class StartLoop {
         var node = s.record().held().orElseThrow().node();
         return misplaced(s, failed).map(i -> misplacement(i, node))
                 .orElseGet(() -> "Several pods in a row have stopped on " + node
-                        + " before they became ready. To see why, run " + remedy(s, failed).quoted() + ".");
+                        + " before they became ready" + Sentences.detail(rejection(s, failed.getLast()).orElse(""))
+                        + ". To see why, run " + remedy(s, failed).quoted() + ".");
     }
 
     private static Remedy remedy(Situation s, List<Instance> failed) {

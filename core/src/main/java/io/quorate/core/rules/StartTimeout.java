@@ -6,6 +6,7 @@ import io.quorate.core.record.Instance;
 import io.quorate.core.spec.FailoverPolicy;
 import io.quorate.core.state.ObservedContainer;
 import io.quorate.core.state.ObservedPod;
+import io.quorate.core.state.StartFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -30,8 +31,13 @@ public final class StartTimeout {
      * another clock.
      */
     public static Optional<Instant> deadline(Situation s, Instance instance) {
-        return s.pod(instance).filter(p -> !p.ready() && instance.readyAt().isEmpty())
+        return s.pod(instance).filter(p -> !p.ready() && instance.readyAt().isEmpty() && !failsEverywhere(s, p))
                 .flatMap(p -> limit(s, p).map(l -> s.state().now().plus(l).minus(p.notReadyFor())));
+    }
+
+    private static boolean failsEverywhere(Situation s, ObservedPod pod) {
+        return s.state().surroundings().nextPods().failure(pod.uid())
+                .filter(f -> f.kind() == StartFailure.Kind.EVERYWHERE).isPresent();
     }
 
     private static Optional<Duration> limit(Situation s, ObservedPod pod) {

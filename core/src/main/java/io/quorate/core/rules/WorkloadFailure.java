@@ -32,7 +32,9 @@ public record WorkloadFailure(ReleaseReason reason, String resource, GroupRecord
         return stuck(s, node).or(() -> shut(s, node)).or(() -> failing(s, node)).or(() -> slow(s))
                 .or(() -> unready(s))
                 .or(() -> StartLoop.exhausted(s)
-                        .map(i -> unready(s, i, ReleaseReason.StartTimeout, "in any of several short-lived attempts")));
+                        .map(i -> StartLoop.rejection(s, i).map(words -> rejected(s, node, i, words))
+                                .orElseGet(() -> unready(s, i, ReleaseReason.StartTimeout,
+                                        "in any of several short-lived attempts"))));
     }
 
     /** From when on it counts that the scheduler finds no place for a pod. */
@@ -50,10 +52,13 @@ public record WorkloadFailure(ReleaseReason reason, String resource, GroupRecord
         return Lists
                 .find(s.record().instances(), i -> !waits(s, i.resource())
                         && refused(s, i).filter(t -> !t.isAfter(s.state().now())).isPresent())
-                .map(i -> new WorkloadFailure(ReleaseReason.Unschedulable, i.resource(),
-                        s.record().release(ReleaseReason.Unschedulable, s.state().now())
-                                .avoid(new Avoidance(node, s.state().now().plus(AVOID_UNSCHEDULABLE),
-                                        "Unschedulable: " + s.pod(i).map(ObservedPod::trouble).orElse("")))));
+                .map(i -> rejected(s, node, i, s.pod(i).map(ObservedPod::trouble).orElse("")));
+    }
+
+    private static WorkloadFailure rejected(Situation s, String node, Instance instance, String words) {
+        return new WorkloadFailure(ReleaseReason.Unschedulable, instance.resource(),
+                s.record().release(ReleaseReason.Unschedulable, s.state().now())
+                        .avoid(Avoidance.rejection(node, s.state().now().plus(AVOID_UNSCHEDULABLE), words)));
     }
 
     /** A part waits at the gate while others run, and nothing more is let through to the node. */
@@ -105,7 +110,7 @@ public record WorkloadFailure(ReleaseReason reason, String resource, GroupRecord
     }
 
     /** A Job finds no place where others run already. It was never meant to move a database, and comes again if it has a schedule. */
-    private static boolean waits(Situation s, String resource) {
+    static boolean waits(Situation s, String resource) {
         return s.state().workload(resource) instanceof Workload.Valid(String kind, String _)
                 && kind.equals(Workload.JOB)
                 && Lists.any(s.record().unsettled(), i -> !i.resource().equals(resource) && s.record().rightful(i));

@@ -16,8 +16,10 @@ import java.util.stream.Stream;
  *     entry once the replacement exists, or if its template is unknown
  * @param risks why a replacement might not start where the planner expects, the gravest first
  * @param scheduled the resources whose current Job belongs to a CronJob
+ * @param failures by pod UID, why a current pod does not start, or why the latest of several failed pods did not
  */
-public record NextPods(Map<String, Map<String, Long>> requests, List<Risk> risks, Set<String> scheduled) {
+public record NextPods(Map<String, Map<String, Long>> requests, List<Risk> risks, Set<String> scheduled,
+        Map<String, StartFailure> failures) {
 
     public static final NextPods UNKNOWN = new NextPods(Map.of(), List.of(), Set.of());
 
@@ -40,11 +42,22 @@ public record NextPods(Map<String, Map<String, Long>> requests, List<Risk> risks
         requests = Map.copyOf(requests);
         risks = List.copyOf(risks);
         scheduled = Set.copyOf(scheduled);
+        failures = Map.copyOf(failures);
     }
+
+    public NextPods(Map<String, Map<String, Long>> requests, List<Risk> risks, Set<String> scheduled) {
+        this(requests, risks, scheduled, Map.of());
+    }
+
+    public NextPods withFailures(Map<String, StartFailure> next) {
+        return new NextPods(requests, risks, scheduled, next);
+    }
+
+    public Optional<StartFailure> failure(String podUid) { return Optional.ofNullable(failures.get(podUid)); }
 
     /** Returns a copy with risks that are graver than the known ones. */
     public NextPods withRisks(List<Risk> graver) {
-        return new NextPods(requests, Stream.concat(graver.stream(), risks.stream()).toList(), scheduled);
+        return new NextPods(requests, Stream.concat(graver.stream(), risks.stream()).toList(), scheduled, failures);
     }
 
     public Optional<Risk> risk(Reason reason) { return Lists.find(risks, risk -> risk.reason() == reason); }
