@@ -27,6 +27,8 @@ import io.quorate.core.state.Recorded;
 import io.quorate.observe.capacity.AdmissionDryRuns;
 import io.quorate.observe.capacity.NextPodReading;
 import io.quorate.observe.capacity.NodeLoads;
+import io.quorate.observe.capacity.PeerPods;
+import io.quorate.observe.capacity.PodPreferences;
 import io.quorate.observe.capacity.RoomReading;
 import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.observe.node.ControlPlaneNodes;
@@ -78,6 +80,7 @@ public final class Observer {
     private final GateCheck gates;
     private final Expressions readiness = new Expressions(Expressions.Variable.OBJECT);
     private final NodeLoads loads;
+    private final PeerPods peers;
     private final Predicate<ResourceGroup> relocated;
     private final QuorumTable quorums = new QuorumTable();
     private final PodTimes podTimes;
@@ -109,6 +112,7 @@ public final class Observer {
         this.nodeRecords = nodeRecords;
         this.gates = new GateCheck(live, heartbeats::now);
         this.loads = new NodeLoads(live, heartbeats::now);
+        peers = new PeerPods(live, heartbeats::now);
         this.relocated = relocated;
         podReader = new GroupPodReader(clock, heartbeats::now, kubelets, gates);
         dryRuns = new AdmissionDryRuns(live, heartbeats::now);
@@ -151,6 +155,7 @@ public final class Observer {
         var rooms = new RoomReading(api, loads, api.liveReadsSince());
         var seeker = optional.orElse(() -> rooms.of(declared, forecast.pods()),
                 () -> rooms.withoutVolumes(declared, forecast.pods()));
+        var judge = new NodeJudge(seeker, new PodPreferences(api, peers, declared, forecast.pods()), optional);
         var uids = Stream.concat(pods.stream().map(p -> p.getMetadata().getUid()),
                 record.instances().stream().map(Instance::podUid)).collect(Collectors.toSet());
         // A seal can come before a heartbeat is overdue. Only a read shows that the kubelet has not outlived the votes.
@@ -158,7 +163,7 @@ public final class Observer {
                 .filter(node -> heartbeats.isUnreadSince(node, api.observedSince()))
                 .forEach(node -> readLease(api, node));
         for (var node : relevant(group, declared, record, own.observed())) {
-            seen.sights.put(node, node(api, node, Fences.of(node, fences, uids), methods, seen, seeker, optional));
+            seen.sights.put(node, node(api, node, Fences.of(node, fences, uids), methods, seen, judge));
         }
         record.held().map(claim -> seen.sights.get(claim.node()))
                 .ifPresent(active -> seen.sights.putAll(SharedOwners.marked(api, active, seen.sights.values())));
@@ -178,8 +183,8 @@ public final class Observer {
         var state = new NextPodChecks(api, loads, optional, depth).addTo(unchecked, record, own.wanted());
         var complete = declared.pool().isEmpty()
                 ? quorums.answered(state, group, seen.nodes)
-                : withPool(api, state, group.getSpec().owners(), seen, seeker::suits,
-                        node -> node(api, node, Fences.of(node, fences, uids), methods, seen, seeker, optional));
+                : withPool(api, state, group.getSpec().owners(), seen, judge,
+                        node -> node(api, node, Fences.of(node, fences, uids), methods, seen, judge));
         return Optional.of(new Observation(group, complete, recorded.uid(),
                 recorded.version(), Map.copyOf(seen.versions), asked));
     }
@@ -191,7 +196,7 @@ public final class Observer {
     }
 
     /** Adds what is known about the pool to the state, with candidates if the group needs a new owner. */
-    private GroupState withPool(CachingApi api, GroupState state, OwnersSpec spec, Seen seen, Predicate<Node> suits,
+    private GroupState withPool(CachingApi api, GroupState state, OwnersSpec spec, Seen seen, NodeJudge judge,
             Function<String, ObservedNode> read) {
         var pool = new PoolReading(spec, agents, heartbeats);
         var own = state
@@ -201,7 +206,7 @@ public final class Observer {
         if (need == OwnerSelection.Need.NONE) {
             return own;
         }
-        var search = pool.search(api.cachedNodes(), situation, need, suits);
+        var search = pool.search(api.cachedNodes(), situation, need, judge);
         var wanted = PoolReading.wanted(own);
         for (var name : search.shortlist()) {
             if (wanted == 0) {
@@ -326,14 +331,14 @@ public final class Observer {
 
     private ObservedNode node(CachingApi api, String name, List<NodeFence> fences, List<FencingMethod> methods,
             Seen seen,
-            RoomReading.Seeker seeker, OptionalReads optional) {
+            NodeJudge judge) {
         if (heartbeats.isReadDue(name, api.liveReadsSince())) {
             readLease(api, name);
         }
         var found = api.node(name);
         found.ifPresent(n -> seen.nodes.put(name, n));
         var record = record(api, name, seen);
-        var room = found.map(n -> optional.orElse(() -> seeker.on(n, record), () -> seeker.byReservations(n, record)))
+        var room = found.map(n -> judge.room(n, record))
                 .orElse(ObservedNode.Room.AMPLE);
         return Nodes.of(name, found, heartbeats, api.observedSince(), fences, methods, remediations.apply(name), record,
                 room);

@@ -6,10 +6,12 @@ import io.quorate.core.owners.FailureBackoff;
 import io.quorate.core.owners.OwnerCandidates;
 import io.quorate.core.owners.OwnerSelection;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.owners.Vacancy;
 import io.quorate.core.state.Agents;
 import io.quorate.core.state.GroupState;
 import io.quorate.core.state.ObservedPod;
 import io.quorate.core.state.PoolNodes.PoolNode;
+import io.quorate.core.state.Preference;
 import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.observe.node.Nodes;
 import io.quorate.observe.policy.LabelSelectors;
@@ -42,7 +44,7 @@ final class PoolReading {
     private static final int MAX_READS = 50;
 
     /** @param turn how many better candidates of the same kind have the same value of {@code spreadBy} */
-    private record Entry(String name, int flaws, String domain, long tieBreaker, int turn) {}
+    private record Entry(String name, int flaws, String domain, Preference preference, long tieBreaker, int turn) {}
 
     PoolReading(OwnersSpec spec, Agents agents, Heartbeats heartbeats) {
         this.spec = spec;
@@ -56,27 +58,39 @@ final class PoolReading {
                         agents.presence(e.getKey()))));
     }
 
-    /**
-     * Returns the most promising candidates, taking the domains in turn. The planner makes the choice among them.
-     *
-     * @param suits whether the group's pods could be scheduled on a node
-     */
-    Search search(Stream<Node> all, Situation situation, OwnerSelection.Need need, Predicate<Node> suits) {
+    /** Returns the most promising candidates, taking the domains in turn. The planner makes the choice among them. */
+    Search search(Stream<Node> all, Situation situation, OwnerSelection.Need need, NodeJudge judge) {
         var state = situation.state();
         var stranded = situation.successor().isEmpty() && state.pods().stream().noneMatch(ObservedPod::ready);
         var matching = all.filter(this::matches).toList();
         var turns = new HashMap<List<Object>, Integer>();
         var shortlist = matching.stream()
                 .filter(node -> !state.nodes().containsKey(name(node)) && isUp(node, state.downAfter()))
-                .filter(node -> need == OwnerSelection.Need.ANY || suits.test(node))
-                .map(node -> new Entry(name(node), flaws(node, situation, suits), domain(node),
+                .filter(meets(situation, need, judge))
+                .map(node -> new Entry(name(node), flaws(node, situation, judge), domain(node),
+                        judge.preferences().of(node),
                         OwnerCandidates.tieBreaker(state.declared().uid(), name(node)), 0))
-                .sorted(Comparator.comparingLong(Entry::tieBreaker))
-                .map(e -> new Entry(e.name(), e.flaws(), e.domain(), e.tieBreaker(),
+                .sorted(Comparator.comparing(Entry::preference).thenComparingLong(Entry::tieBreaker))
+                .map(e -> new Entry(e.name(), e.flaws(), e.domain(), e.preference(), e.tieBreaker(),
                         turns.merge(List.of(e.flaws(), e.domain()), 1, Integer::sum)))
                 .sorted(Comparator.comparingInt(Entry::flaws).thenComparingInt(Entry::turn))
                 .limit(stranded ? MAX_READS : wanted(state)).map(Entry::name).toList();
         return new Search(shortlist, matching.size());
+    }
+
+    private static Predicate<Node> meets(Situation situation, OwnerSelection.Need need, NodeJudge judge) {
+        return switch (need) {
+            case ANY -> _ -> true;
+            case SUITABLE -> judge::suits;
+            case PREFERRED -> {
+                var worst = situation.list().stream().filter(owner -> !situation.record().uses(owner))
+                        .map(owner -> Vacancy.relevant(situation, situation.state().node(owner).room().preference()))
+                        .max(Comparator.naturalOrder()).orElse(Preference.MET);
+                yield node -> Vacancy.relevant(situation, judge.preferences().of(node)).isBetterThan(worst)
+                        && judge.suits(node);
+            }
+            case NONE -> _ -> false;
+        };
     }
 
     /** Returns how many candidates with free capacity are enough to choose from. */
@@ -88,8 +102,8 @@ final class PoolReading {
         return Nodes.ready(node) && !Nodes.isDraining(node) && heartbeats.of(name(node)).isAlive(downAfter);
     }
 
-    private int flaws(Node node, Situation situation, Predicate<Node> suits) {
-        return (agents.presence(name(node)) == Agents.Presence.CONNECTED ? 0 : 4) + (suits.test(node) ? 0 : 2)
+    private int flaws(Node node, Situation situation, NodeJudge judge) {
+        return (agents.presence(name(node)) == Agents.Presence.CONNECTED ? 0 : 4) + (judge.suits(node) ? 0 : 2)
                 + (FailureBackoff.of(situation.state(), situation.record(), name(node), "").isPresent() ? 1 : 0);
     }
 

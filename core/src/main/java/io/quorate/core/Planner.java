@@ -107,6 +107,7 @@ public final class Planner {
                 // The claimed node's room is the group's.
                 () -> Starting.room(s),
                 () -> failed.skip(NodeUpkeep.withdrawals(s)),
+                () -> OwnerReplacement.beforeFirstStart(s),
                 // Hold, allot, claim and admit, open the gate.
                 () -> Starting.steps(s),
                 // Room for a claim that is not made after all is given back.

@@ -23,7 +23,7 @@
 - {rule: the present node's name is no barrier to the next, file: observe/capacity/Barriers.java, find: "NodeTerms.withoutPin(p)", replace: "NodeTerms.of(p.getSpec())"}
 - {rule: an owner that a claim excludes is passed over, file: observe/capacity/Barriers.java, find: ".filter(n -> !n.equals(node.getMetadata().getName())).map(n -> \"PersistentVolumeClaim \"", replace: ".filter(n -> false).map(n -> \"PersistentVolumeClaim \""}
 - {rule: what has ended uses no room, file: observe/capacity/NodeLoads.java, find: ".filter(p -> !hasTerminated(p))", replace: ""}
-- {rule: the load of a node is reused only briefly, file: observe/capacity/NodeLoads.java, find: "liveReadsSince - last.readAt() < MAX_AGE.toNanos()", replace: "true"}
+- {rule: the load of a node is reused only briefly, file: observe/capacity/RecentReads.java, find: "liveReadsSince - last.readAt() < MAX_AGE.toNanos()", replace: "true"}
 - {rule: what other groups were allotted is not free, file: observe/capacity/RoomReading.java, find: "groups.forEach((group, allotted) -> bound.merge(group, allotted, PodRequests::larger));", replace: ""}
 - {rule: the group's own room is not in its way, file: observe/capacity/RoomReading.java, find: ".filter(a -> !a.groupUid().equals(declared.uid()))", replace: ""}
 - {rule: reservations count while a node's pods cannot be read, file: observe/capacity/RoomReading.java, find: "on(node, record, schedulingBarriers(node), List::of)", replace: "ObservedNode.Room.AMPLE"}

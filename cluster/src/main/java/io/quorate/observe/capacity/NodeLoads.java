@@ -7,24 +7,16 @@ import io.quorate.observe.workload.PodRequests;
 import io.quorate.port.ApiException;
 import io.quorate.port.ApiReader;
 import java.net.HttpURLConnection;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
-/**
- * Sums the resource requests of the pods on a node. The pods come from the API server's watch cache. The sums are shared for a few
- * seconds, because all groups of a failed node evaluate the same candidate nodes.
- */
+/** Sums the resource requests of the pods on a node. The pods come from the API server's watch cache. */
 public final class NodeLoads {
 
-    private static final Duration MAX_AGE = Duration.ofSeconds(5);
-    /** Entries are kept longer than {@link #MAX_AGE}, because the cached passes of idle groups still use them. */
-    private static final Duration RETENTION = Duration.ofMinutes(10);
     private static final Set<String> TERMINAL_PHASES = Set.of("Succeeded", "Failed");
 
     /**
@@ -34,41 +26,26 @@ public final class NodeLoads {
      */
     record Load(String group, int priority, Map<String, Long> requests) {}
 
-    private record Entry(long readAt, List<Load> loads, List<ClaimUser> claimUsers) {}
+    private record Summary(List<Load> loads, List<ClaimUser> claimUsers) {}
 
     private final ApiReader api;
-    private final LongSupplier nanoTime;
-    private final Map<String, Entry> byNode = new ConcurrentHashMap<>();
+    private final RecentReads<String, Summary> byNode;
 
     public NodeLoads(ApiReader api, LongSupplier nanoTime) {
         this.api = api;
-        this.nanoTime = nanoTime;
+        byNode = new RecentReads<>(nanoTime, node -> summarize(pods(node)));
     }
 
-    /**
-     * Returns the loads on a node as of at most {@link #MAX_AGE} before the given time.
-     *
-     * @param liveReadsSince when the group's latest live pass began, or the age limit that a later resync has set
-     */
-    List<Load> of(String node, long liveReadsSince) { return entry(node, liveReadsSince).loads(); }
+    /** @param liveReadsSince see {@link RecentReads#get} */
+    List<Load> of(String node, long liveReadsSince) {
+        return byNode.get(node, liveReadsSince).loads();
+    }
 
-    /** Like {@link #of}, for the claims of the node's pods. */
     public List<ClaimUser> claimUsers(String node, long liveReadsSince) {
-        return entry(node, liveReadsSince).claimUsers();
+        return byNode.get(node, liveReadsSince).claimUsers();
     }
 
-    private Entry entry(String node, long liveReadsSince) {
-        var now = nanoTime.getAsLong();
-        var last = byNode.get(node);
-        if (last != null && liveReadsSince - last.readAt() < MAX_AGE.toNanos()) {
-            return last;
-        }
-        var pods = pods(node);
-        var next = new Entry(now, sums(pods), ClaimUser.of(pods));
-        byNode.values().removeIf(entry -> now - entry.readAt() > RETENTION.toNanos());
-        byNode.put(node, next);
-        return next;
-    }
+    private static Summary summarize(List<Pod> pods) { return new Summary(sums(pods), ClaimUser.of(pods)); }
 
     private static List<Load> sums(List<Pod> pods) {
         return pods.stream().filter(p -> !hasTerminated(p))

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeAffinity;
 import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
+import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.quorate.observe.policy.Selection;
@@ -22,6 +23,10 @@ record NodeTerms(List<Term> terms) {
 
     /** Requirements on a node's labels and on its name, which must all be met. */
     record Term(List<Selection> labels, List<Selection> fields) {
+
+        static Term of(NodeSelectorTerm term) {
+            return new Term(selections(term.getMatchExpressions()), selections(term.getMatchFields()));
+        }
 
         boolean matches(Node node) {
             var nodeLabels = Optional.ofNullable(node.getMetadata().getLabels()).orElse(Map.of());
@@ -44,7 +49,7 @@ record NodeTerms(List<Term> terms) {
 
     static NodeTerms of(NodeSelector selector) {
         return new NodeTerms(selector.getNodeSelectorTerms().stream()
-                .map(t -> new Term(selections(t.getMatchExpressions()), selections(t.getMatchFields()))).toList());
+                .map(Term::of).toList());
     }
 
     static Optional<NodeTerms> of(PodSpec spec) {

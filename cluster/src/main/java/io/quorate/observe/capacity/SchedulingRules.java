@@ -2,6 +2,7 @@ package io.quorate.observe.capacity;
 
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.NodeAffinity;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimVolumeSource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodAffinity;
@@ -37,7 +38,11 @@ final class SchedulingRules {
                         .filter(t -> t.getKey() == null || !Names.LOST_NODE_TAINTS.contains(t.getKey())).toList(),
                 spec.getVolumes().stream().map(Volume::getPersistentVolumeClaim).filter(Objects::nonNull)
                         .map(PersistentVolumeClaimVolumeSource::getClaimName).sorted().toList(),
-                spec.getTopologySpreadConstraints(), affinity(spec), antiAffinity(spec), hasHostPorts(spec),
+                spec.getTopologySpreadConstraints(),
+                Optional.ofNullable(spec.getAffinity()).map(Affinity::getNodeAffinity)
+                        .map(NodeAffinity::getPreferredDuringSchedulingIgnoredDuringExecution).orElse(List.of()),
+                Optional.ofNullable(spec.getAffinity()).map(Affinity::getPodAffinity),
+                Optional.ofNullable(spec.getAffinity()).map(Affinity::getPodAntiAffinity), hasHostPorts(spec),
                 spec.getResourceClaims(),
                 spec.getPriorityClassName(), spec.getRuntimeClassName(), spec.getSchedulerName());
     }

@@ -78,6 +78,11 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
         return informers().group(namespace, name);
     }
 
+    /** Returns a node from the informer cache, in every mode. */
+    public Optional<Node> cachedNode(String name) {
+        return informers().node(name);
+    }
+
     /** Lists all nodes. Always served from the informer cache. */
     public Stream<Node> cachedNodes() {
         return informers().allNodes();

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 
 /** Ranks the nodes that could become owners of a group that selects them by label. */
@@ -81,16 +80,25 @@ public final class OwnerCandidates {
         return !Succession.of(state, record, List.of(node)).getFirst().barred();
     }
 
-    /** Being able to run the group outranks the spread: with a zonal volume, owners in other zones could only vote. */
+    /** Returns how many nodes of the list share the node's value of {@code spreadBy}. */
+    static long neighbours(GroupState state, List<String> list, String node) {
+        return list.stream().map(state.surroundings().pool().nodes()::get)
+                .filter(other -> other != null && other.domain().equals(facts(state, node).domain())).count();
+    }
+
+    /**
+     * Being able to run the group outranks the spread: with a zonal volume, owners in other zones could only vote. The spread outranks what the
+     * pod prefers, because a group whose owners are all in the preferred zone would not survive its loss.
+     */
     private static Comparator<String> ranking(GroupState state, GroupRecord record, List<String> list) {
-        var domains = list.stream().map(state.surroundings().pool().nodes()::get).filter(Objects::nonNull)
-                .map(PoolNode::domain).toList();
+
         return Comparator.<String, Boolean>comparing(n -> !runsWorkload(state, n))
                 .thenComparing(n -> !canRun(state, record, n))
                 .thenComparing(n -> facts(state, n).agent())
                 .thenComparing(n -> FailureBackoff.of(state, record, n, "").isPresent())
                 .thenComparing(n -> !state.node(n).room().softTaints().isEmpty())
-                .thenComparingInt(n -> Collections.frequency(domains, facts(state, n).domain()))
+                .thenComparingLong(n -> neighbours(state, list, n))
+                .thenComparing(n -> state.node(n).room().preference())
                 .thenComparingLong(n -> tieBreaker(state.declared().uid(), n));
     }
 

@@ -25,6 +25,8 @@ public final class OwnerSelection {
     /** Which other nodes of the pool the planner has to see. */
     public enum Need {
         NONE,
+        /** Those that the pod prefers to an owner. */
+        PREFERRED,
         /** Those on which the group's pods can be scheduled. */
         SUITABLE, ANY
     }
@@ -35,10 +37,13 @@ public final class OwnerSelection {
         }
         var vacancies = Vacancy.of(s);
         if (s.list().size() < count(s) || s.state().committed().isEmpty()
-                || Lists.any(vacancies, v -> v.cause() != Vacancy.Cause.CANNOT_RUN)) {
+                || Lists.any(vacancies, v -> v.cause().compareTo(Vacancy.Cause.CANNOT_RUN) < 0)) {
             return Need.ANY;
         }
-        return vacancies.isEmpty() ? Need.NONE : Need.SUITABLE;
+        if (vacancies.isEmpty()) {
+            return Need.NONE;
+        }
+        return vacancies.getFirst().cause() == Vacancy.Cause.CANNOT_RUN ? Need.SUITABLE : Need.PREFERRED;
     }
 
     public static boolean applies(Situation s) {
@@ -77,8 +82,7 @@ public final class OwnerSelection {
         }
         for (var vacancy : Vacancy.of(s)) {
             filled(s, without(s, List.of(vacancy.node())), size)
-                    .filter(list -> vacancy.cause() != Vacancy.Cause.CANNOT_RUN
-                            || OwnerCandidates.canRun(s.state(), s.record(), list.getLast()))
+                    .filter(list -> vacancy.isFilledBy(s, list))
                     .ifPresent(list -> proposals.add(new Proposal(list, vacancy.describe())));
         }
         // Otherwise a pod that is labelled after the first list was chosen could not be adopted.

@@ -32,7 +32,8 @@ public record SelectionStatus(boolean complete, Reason reason, String message) {
         if (!proposals.isEmpty()) {
             return pending(problem, OwnerSelection.obstacle(s, proposals.getFirst()).orElseThrow());
         }
-        if (s.quorum().no() && Lists.any(vacancies, v -> v.cause() != Vacancy.Cause.DELETED)) {
+        if (s.quorum().no() && Lists.any(vacancies,
+                v -> v.cause() != Vacancy.Cause.DELETED && v.cause() != Vacancy.Cause.LESS_PREFERRED)) {
             return pending(problem,
                     "Without quorum, only owners whose Node objects are deleted are replaced. Bring the others back, or"
                             + " delete the Nodes of machines that are gone for good.");
@@ -41,6 +42,9 @@ public record SelectionStatus(boolean complete, Reason reason, String message) {
             case ANY -> new SelectionStatus(false, Reason.TooFewCandidates, Sentences.join(problem, shortage(s)));
             case SUITABLE -> new SelectionStatus(true, Reason.SomeOnlyVote, Sentences.join(problem,
                     "Such an owner only votes, until a node that can run the group matches " + selector(s) + "."));
+            case PREFERRED ->
+                new SelectionStatus(true, Reason.LessPreferred, Sentences.join(problem, "No better node that matches "
+                        + selector(s) + " is available without reducing the spread of the owners.", deadlines(s)));
             case NONE -> new SelectionStatus(true, Reason.Complete,
                     Sentences.join("The owners are selected by " + selector(s) + ".", deadlines(s)));
         };

@@ -13,6 +13,7 @@ import io.quorate.core.state.GroupState;
 import io.quorate.core.state.NodeHealth;
 import io.quorate.core.state.ObservedFence;
 import io.quorate.core.state.ObservedNode;
+import io.quorate.core.state.Preference;
 import io.quorate.core.step.Refusal;
 import io.quorate.core.step.Refusal.Lasts;
 import java.time.Duration;
@@ -51,7 +52,8 @@ public final class Succession {
                     ? Refusal.on(node.name(), Reason.Cordoned, "Node " + node.name()
                             + " is cordoned. Running pods stay there; once they are drained"
                             + " or deleted, the group starts on another owner.")
-                    : Refusal.on(node.name(), Reason.Claimed, deaf(state, node).orElseGet(() -> slow(node))));
+                    : Refusal.on(node.name(), Reason.Claimed,
+                            deaf(state, node).orElseGet(() -> Sentences.join(slow(node), overridden(state, node)))));
             return new Owner(node.name(), true, Owner.TakeOver.ACTIVE, bar.reason(), bar.message());
         }
         if (state.declared().votesOnly(node.name())) {
@@ -62,6 +64,16 @@ public final class Succession {
                 .or(() -> FlappingBackoff.of(state, node.name(), "").map(f -> new Owner(node.name(), true,
                         Owner.TakeOver.READY, f.reason(), f.message())))
                 .orElse(new Owner(node.name(), true, Owner.TakeOver.READY, Reason.Eligible, slow(node)));
+    }
+
+    private static String overridden(GroupState state, ObservedNode node) {
+        if (node.room().preference().unmet() == 0) {
+            return "";
+        }
+        return "Node " + node.name() + " does not match all of the pod's preferred node affinity, but "
+                + (state.declared().pool().isPresent()
+                        ? "a running group is not moved for that."
+                        : "the order of spec.nodes takes precedence.");
     }
 
     private static String slow(ObservedNode node) {
@@ -202,8 +214,7 @@ public final class Succession {
     /**
      * The owner to become active, of those that can: as a relocation asks, then one that no fence may yet switch off,
      * then one that does not flap, then one where the group has not failed lately, then one without a
-     * {@code PreferNoSchedule} taint, then with the fewest preferred
-     * constraints not kept, then by policy.
+     * {@code PreferNoSchedule} taint, then with the fewest preferred constraints not kept, then in a pool as the pod prefers, then by policy.
      */
     static Optional<String> choice(GroupState state, GroupRecord record, List<Owner> owners) {
         return owners.stream().filter(o -> o.takeOver() == Owner.TakeOver.READY).map(Owner::node)
@@ -221,8 +232,14 @@ public final class Succession {
                 .thenComparingInt(n -> FailureBackoff.of(state, record, n, "").isPresent() ? 1 : 0)
                 .thenComparingInt(n -> state.node(n).room().softTaints().isEmpty() ? 0 : 1)
                 .thenComparingInt(n -> Constraints.unkept(state, state.node(n)))
+                .thenComparing(n -> podPreference(state, n))
                 .thenComparingInt(n -> leastLoaded ? state.node(n).room().load() : 0);
 
+    }
+
+    /** The order of {@code spec.nodes} is the user's own, and so outranks what the pod prefers. */
+    private static Preference podPreference(GroupState state, String node) {
+        return state.declared().pool().isPresent() ? state.node(node).room().preference() : Preference.MET;
     }
 
     /** Why a group that is to start does not start on an earlier owner that could take it as well. */
@@ -260,6 +277,10 @@ public final class Succession {
         if (Constraints.unkept(state, state.node(chosen)) < Constraints.unkept(state, state.node(node))) {
             return Refusal.of(what, Reason.LessPreferred,
                     "Node " + chosen + " satisfies more of the preferred constraints.");
+        }
+        if (podPreference(state, chosen).isBetterThan(podPreference(state, node))) {
+            return Refusal.of(what, Reason.LessPreferred,
+                    "Node " + chosen + " satisfies more of the pod's preferences.");
         }
         return Refusal.of(what, Reason.MoreLoaded,
                 "Other pods request " + percent(state, node) + " of " + node + " and "

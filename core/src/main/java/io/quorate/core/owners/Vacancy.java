@@ -5,6 +5,7 @@ import io.quorate.core.record.Lists;
 import io.quorate.core.record.NodeRecord;
 import io.quorate.core.state.Agents;
 import io.quorate.core.state.NodeHealth;
+import io.quorate.core.state.Preference;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +22,9 @@ public record Vacancy(String node, Cause cause) {
         DELETED("no longer exists"), DOWN("is down"), LEAVING("is about to be removed"), CORDONED(
                 "is cordoned"), NO_AGENT("has no working agent"), UNMATCHED("does not match the selector"),
         /** The owner still votes, so only a node that can run the group replaces it. */
-        CANNOT_RUN("cannot run the group");
+        CANNOT_RUN("cannot run the group"),
+        /** Only a node that the pod prefers replaces the owner. */
+        LESS_PREFERRED("does not satisfy all of the pod's preferences");
 
         private final String predicate;
 
@@ -57,7 +60,32 @@ public record Vacancy(String node, Cause cause) {
                 && s.state().surroundings().podHasAgentVolume()) {
             return Optional.of(Cause.NO_AGENT);
         }
-        return Optional.of(Cause.CANNOT_RUN).filter(_ -> isUseless(s, owner) || hasRejected(s, owner));
+        return Optional.of(Cause.CANNOT_RUN).filter(_ -> isUseless(s, owner) || hasRejected(s, owner))
+                .or(() -> Optional.of(Cause.LESS_PREFERRED)
+                        .filter(_ -> Preference.MET.isBetterThan(relevant(s, node.room().preference()))));
+    }
+
+    /** Returns the part of a node's preference for which an owner is replaced. */
+    public static Preference relevant(Situation s, Preference preference) {
+        return s.record().claim().isEmpty() || preference.peers() == 0
+                ? preference
+                : new Preference(preference.unmet(), 0);
+    }
+
+    /** Returns whether the last node of the list is worth taking in place of this owner. */
+    boolean isFilledBy(Situation s, List<String> list) {
+        var state = s.state();
+        var candidate = list.getLast();
+        var staying = list.subList(0, list.size() - 1);
+        return switch (cause) {
+            case CANNOT_RUN -> OwnerCandidates.canRun(state, s.record(), candidate);
+            case LESS_PREFERRED -> OwnerCandidates.canRun(state, s.record(), candidate)
+                    && relevant(s, state.node(candidate).room().preference())
+                            .isBetterThan(relevant(s, state.node(node).room().preference()))
+                    && OwnerCandidates.neighbours(state, staying, candidate) <= OwnerCandidates.neighbours(state,
+                            staying, node);
+            case DELETED, DOWN, LEAVING, CORDONED, NO_AGENT, UNMATCHED -> true;
+        };
     }
 
     /** Many rejections in a short time suggest that all nodes would do the same, so the group does not try the whole pool. */

@@ -44,7 +44,7 @@ public enum Reason {
     InvalidExpression(NEEDS_PERSON, "A CEL expression in the spec cannot be evaluated."),
     InvalidWindow(NEEDS_PERSON, "The failback window is invalid."),
     InvalidWorkload(NEEDS_PERSON, "The workload has settings that Quorate cannot support, such as two replicas."),
-    LessPreferred(INFO, "A preferred constraint or a PreferNoSchedule taint favors another owner."),
+    LessPreferred(INFO, "A preferred constraint, a PreferNoSchedule taint or the pod's preferences favor another node."),
     MachineReplaced(INFO, "A different machine has taken the name of the claimed node."),
     Majority(INFO, "The group has quorum because it has more than half of the votes."),
     MethodsRefused(WARNING, "No method of this NodeFence can start. Quorate keeps trying."),
