@@ -175,7 +175,8 @@ public final class Observer {
         var now = clock.instant();
         var unchecked = new GroupState(now, downAfter, declared, shown(group, recorded.value(), pods),
                 readable(told(recorded.value(), group), seen.unreadable), seen.sights, sights, workloads,
-                new SurroundingsReading(api, readiness, optional).of(group, declared, record, seen.sights.values(),
+                new SurroundingsReading(api, readiness, optional, depth).of(group, declared, record,
+                        seen.sights.values(),
                         asked, agents.observations(declared, record), agents.now(), withAgentVolume(pods),
                         freezeLimits(api, record, pods, optional),
                         failingWebhook.or(forecast::refusing),

@@ -4,17 +4,16 @@ import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Allocation;
-import io.quorate.core.record.Claim;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.record.GroupRecord;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.NodeRecord;
+import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.spec.FailoverPolicy;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.Surroundings.Rival;
 import io.quorate.observe.policy.Declarations;
-import io.quorate.port.ApiReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -22,85 +21,98 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Groups of a higher priority that the loss of a node makes move as well: the record of that node still tells what it
- * allotted to them. Each is one read, and only while the group itself has to move.
+ * Finds the groups of a higher priority that have to leave a node together with this one, or because the node is down. The node's record still
+ * has their allocations. Nothing is read unless the group itself has to move.
+ *
+ * @param groups returns a group by its namespace and name
  */
-final class Rivals {
+record Rivals(BiFunction<String, String, Optional<ResourceGroup>> groups) {
 
-    /**
-     * How long their room is kept, from when the group itself could move: the evidence mostly comes for all of a node
-     * at once. Who has not moved by then waits for something that may never come.
-     */
+    /** How long capacity is reserved, from when this group could move. A rival that has not moved by then may never do so. */
     static final Duration KEPT = Duration.ofMinutes(5);
+    /** The same for a rival that still reports that it runs. Its status may lag, but a cordon need not be followed by a drain. */
+    static final Duration KEPT_WHILE_ACTIVE = Duration.ofMinutes(1);
 
-    private final ApiReader api;
-
-    Rivals(ApiReader api) {
-        this.api = api;
-    }
-
-    List<Rival> of(Declaration declared, GroupRecord record, Collection<ObservedNode> nodes, Instant now) {
-        var records = nodes.stream().filter(n -> declared.nodes().contains(n.name())).flatMap(n -> n.record().stream())
-                .collect(Collectors.toMap(NodeRecord::node, r -> r));
-        var lost = records.values().stream().filter(r -> r.recovery() == NodeRecord.Recovery.DOWN)
-                .filter(r -> free(record, r, now).plus(KEPT).isAfter(now)).toList();
-        var settled = record.held().map(Claim::node).filter(n -> lost.stream().noneMatch(r -> r.node().equals(n)));
-        var rivals = new HashMap<String, Rival>();
-        if (settled.isPresent()) {
+    List<Rival> of(Declaration declared, GroupRecord record, Collection<ObservedNode> nodes, Instant now, Depth depth) {
+        var owners = nodes.stream().filter(node -> declared.lists(node.name()) && node.record().isPresent())
+                .collect(Collectors.toMap(ObservedNode::name, node -> node));
+        var vacated = owners.values().stream().filter(node -> isDown(node) || isLeft(node, record))
+                .filter(node -> movableSince(record, node, now).plus(KEPT).isAfter(now)).toList();
+        if (depth == Depth.ROUTINE && record.held()
+                .filter(claim -> vacated.stream().noneMatch(node -> node.name().equals(claim.node()))).isPresent()) {
             return List.of();
         }
-        for (var from : lost) {
-            from.allocations().stream().filter(a -> !a.groupUid().equals(declared.uid()) && !a.requests().isEmpty())
-                    .forEach(a -> rival(a, from.node(), declared, records).ifPresent(r -> rivals.put(r.group(), r)));
+        var rivals = new HashMap<String, Rival>();
+        for (var from : vacated) {
+            var recent = movableSince(record, from, now).plus(KEPT_WHILE_ACTIVE).isAfter(now);
+            from.record().orElseThrow().allocations().stream()
+                    .filter(a -> !a.groupUid().equals(declared.uid()) && !a.requests().isEmpty())
+                    .forEach(a -> group(a).filter(group -> Declarations.of(group).priority() > declared.priority())
+                            .filter(group -> (recent || !group.holds("Active")) && moves(group, from.name()))
+                            .flatMap(group -> next(group, from.name(), owners))
+                            .ifPresent(node -> rivals.put(a.group(), new Rival(a.group(), node, a.requests()))));
         }
         return List.copyOf(rivals.values());
     }
 
-    /**
-     * Since when the group could move: its own instances there are proven stopped, if it had any. While it still holds its
-     * claim there, it waits for a place before it has any of them stopped.
-     */
-    private static Instant free(GroupRecord record, NodeRecord lost, Instant now) {
-        if (record.held().filter(c -> c.node().equals(lost.node())).isPresent()) {
-            return lost.since();
+    private static boolean isDown(ObservedNode node) {
+        return node.record().orElseThrow().recovery() == NodeRecord.Recovery.DOWN;
+    }
+
+    /** Returns whether the node is the group's own and is being drained, or has lost the group's votes. Its record may say that it is up. */
+    private static boolean isLeft(ObservedNode node, GroupRecord record) {
+        return record.claim().filter(claim -> claim.node().equals(node.name()))
+                .filter(claim -> node.cordoned() || claim.left().equals(Optional.of(ReleaseReason.NodeSilent)))
+                .isPresent();
+    }
+
+    /** Returns when the group's own instances on the node were proven stopped. While it holds a claim on a node that is down, it stops none. */
+    private static Instant movableSince(GroupRecord record, ObservedNode node, Instant now) {
+        var since = isDown(node) ? node.record().orElseThrow().since() : record.since();
+        if (isDown(node) && record.held().filter(c -> c.node().equals(node.name())).isPresent()) {
+            return since;
         }
-        var own = record.instances().stream().filter(i -> i.node().equals(lost.node())).toList();
+        var own = record.instances().stream().filter(i -> i.node().equals(node.name())).toList();
         return own.stream().allMatch(Instance::settled)
                 ? own.stream().flatMap(i -> i.evidence().stream()).map(Evidence::time).max(Instant::compareTo)
-                        .orElse(lost.since())
+                        .orElse(since)
                 : now;
     }
 
-    private Optional<Rival> rival(Allocation allocation, String from, Declaration declared,
-            Map<String, NodeRecord> records) {
+    private Optional<ResourceGroup> group(Allocation allocation) {
         var names = allocation.group().split("/", 2);
-        var group = api.group(names[0], names[1])
-                .filter(g -> g.getSpec() != null)
+        return groups.apply(names[0], names[1]).filter(g -> g.getSpec() != null)
                 .filter(g -> g.getMetadata().getUid().equals(allocation.groupUid()));
-        return group.map(Declarations::of).filter(r -> r.priority() > declared.priority())
-                .filter(r -> moves(group.get(), r, from)).flatMap(r -> next(r, records))
-                .map(node -> new Rival(allocation.group(), node, allocation.requests()));
     }
 
-    /** Whether it has to leave that node, and may. */
-    private static boolean moves(ResourceGroup group, Declaration rival, String from) {
+    /** Returns whether the group has yet to leave that node, and may. */
+    private static boolean moves(ResourceGroup group, String from) {
+        var rival = Declarations.of(group);
         var elsewhere = Optional.ofNullable(group.getStatus()).map(ResourceGroupStatus::activeNode)
                 .filter(n -> !n.equals(from)).isPresent();
         return !elsewhere && rival.run() == Declaration.Run.ALWAYS
-                && rival.failover().kind() != FailoverPolicy.Kind.NEVER && !group.holds("Active")
+                && rival.failover().kind() != FailoverPolicy.Kind.NEVER
                 && group.condition("Quorate").filter(c -> c.getStatus().equals("False")).isEmpty()
-                // Who only waits for the evidence has it when this group has.
-                && group.condition("Stalled").stream().noneMatch(c -> c.getStatus().equals("True")
-                        && !Reason.FenceNeeded.matches(c.getReason()));
+                // A group that only waits for evidence gets it together with this one.
+                && group.condition("Stalled").stream()
+                        .noneMatch(c -> c.getStatus().equals("True") && !Reason.FenceNeeded.matches(c.getReason()));
     }
 
-    /** The first of its owners that is not down, if both groups list it: of others nothing is known here. */
-    private static Optional<String> next(Declaration rival, Map<String, NodeRecord> records) {
-        return rival.nodes().stream()
-                .filter(n -> !records.containsKey(n) || records.get(n).recovery() == NodeRecord.Recovery.UP).findFirst()
-                .filter(records::containsKey);
+    /** Returns the node to which the rival goes, if this group lists it too and the rival has no allocation there yet. */
+    private static Optional<String> next(ResourceGroup group, String from, Map<String, ObservedNode> owners) {
+        var rival = Declarations.of(group);
+        // The order of a pool's owners says nothing about its choice.
+        var announced = rival.pool().map(_ -> group.getStatus()).map(ResourceGroupStatus::nextNode);
+        return Stream.concat(announced.stream(), rival.hosts().stream())
+                .filter(name -> !name.equals(from)
+                        && (!owners.containsKey(name) || (!isDown(owners.get(name)) && !owners.get(name).cordoned())))
+                .findFirst()
+                .filter(name -> owners.containsKey(name)
+                        && owners.get(name).record().orElseThrow().allocationOf(rival.uid()).isEmpty());
     }
 }

@@ -15,7 +15,7 @@ import io.quorate.observe.policy.Declarations;
 import io.quorate.observe.policy.Expressions;
 import io.quorate.observe.workload.ObjectReading;
 import io.quorate.port.ApiException;
-import io.quorate.port.ApiReader;
+import io.quorate.port.cache.CachingReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -32,12 +32,14 @@ final class SurroundingsReading {
     private final OtherGroups others;
     private final Rivals rivals;
     private final OptionalReads optional;
+    private final Depth depth;
 
-    SurroundingsReading(ApiReader api, Expressions readiness, OptionalReads optional) {
+    SurroundingsReading(CachingReader api, Expressions readiness, OptionalReads optional, Depth depth) {
+        this.depth = depth;
         this.optional = optional;
         this.objects = new ObjectReading(api, readiness);
         this.others = new OtherGroups(api);
-        this.rivals = new Rivals(api);
+        this.rivals = new Rivals(api::cachedGroup);
     }
 
     Surroundings of(ResourceGroup group, Declaration declared, GroupRecord record, Collection<ObservedNode> nodes,
@@ -47,7 +49,7 @@ final class SurroundingsReading {
         var readiness = new HashMap<String, Readiness>();
         var wrong = objects(group, readiness, record.finished());
         var otherGroups = optional.orElse(() -> others.of(declared, nodes), Map::<String, Surroundings.Other>of);
-        var competitors = optional.orElse(() -> rivals.of(declared, record, nodes, now), List::<Surroundings.Rival>of);
+        var competitors = rivals.of(declared, record, nodes, now, depth);
         return new Surroundings(readiness, Map.of(), Declarations.window(group, now), otherGroups, competitors,
                 asked.stream().map(RelocationReading::sight).toList(), testimony, monotonicNow, podsWithAgentVolume,
                 freezeLimits, wrong, refusing, vitalToControlPlane, optional.qualify(nextPods), PoolNodes.NONE);

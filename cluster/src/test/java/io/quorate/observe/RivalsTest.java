@@ -152,6 +152,15 @@ class RivalsTest {
     }
 
     @Test
+    void a_rival_that_still_reports_that_it_runs_is_awaited_for_a_minute() {
+        big("{nodes: [w1, w2], priority: 5}", "{conditions: [{type: Active, status: 'True'}]}");
+        assertThat(rivals()).hasSize(1);
+
+        lostAt = NOW.minus(Rivals.KEPT_WHILE_ACTIVE);
+        assertThat(rivals()).isEmpty();
+    }
+
+    @Test
     void another_group_of_its_name_is_none() {
         group("big", "{nodes: [w1, w2], priority: 5}", "{}");
         assertThat(rivals()).isEmpty();
@@ -173,8 +182,8 @@ class RivalsTest {
         var stopped = provenAt.map(t -> instance(Instance.State.STOPPED,
                 Optional.of(new Evidence(Evidence.Kind.NodeFenced, "", t))));
         var doubtful = Stream.of(instance(Instance.State.STOPPING, Optional.empty())).filter(i -> inDoubt);
-        return new Rivals(new KubernetesApi(client, "quorate-system")).of(Declarations.of(own),
-                record().withInstances(Stream.concat(stopped.stream(), doubtful).toList()), nodes, NOW);
+        return new Rivals(new KubernetesApi(client, "quorate-system")::group).of(Declarations.of(own),
+                record().withInstances(Stream.concat(stopped.stream(), doubtful).toList()), nodes, NOW, Depth.ROUTINE);
     }
 
     private GroupRecord record() {

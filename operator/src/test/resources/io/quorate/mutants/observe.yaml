@@ -12,9 +12,9 @@
 - {rule: nodes of instances are looked at after they left the list, file: observe/Observer.java, find: "record.instances().stream().map(Instance::node).filter(n -> !n.isEmpty()).forEach(nodes::add);", replace: ""}
 - {rule: a node record that cannot be read stops the group, file: observe/Observer.java, find: "return unreadable.isEmpty() ||", replace: "return true ||"}
 - {rule: a proof rests on the fence as it is now, file: observe/Observer.java, find: "Fences.proves(f, doubtful)", replace: "false"}
-- {rule: only a higher priority goes first, file: observe/Rivals.java, find: "r.priority() > declared.priority()", replace: "r.priority() >= declared.priority()"}
-- {rule: nobody waits for ever for a rival, file: observe/Rivals.java, find: ".filter(r -> free(record, r, now).plus(KEPT).isAfter(now))", replace: ""}
-- {rule: nobody waits for ever for a rival from a node where it ran nothing, file: observe/Rivals.java, find: ".orElse(lost.since())", replace: ".orElse(now)"}
+- {rule: only a higher priority goes first, file: observe/Rivals.java, find: ".priority() > declared.priority()", replace: ".priority() >= declared.priority()"}
+- {rule: nobody waits for ever for a rival, file: observe/Rivals.java, find: ".filter(node -> movableSince(record, node, now).plus(KEPT).isAfter(now))", replace: ""}
+- {rule: nobody waits for ever for a rival from a node where it ran nothing, file: observe/Rivals.java, find: ".orElse(since)", replace: ".orElse(now)"}
 - {rule: who waits for a person keeps no room, file: observe/Rivals.java, find: "&& !Reason.FenceNeeded.matches(c.getReason())", replace: "&& false"}
 - {rule: a group of the same name has no claim on another's room, file: observe/Rivals.java, find: ".filter(g -> g.getMetadata().getUid().equals(allocation.groupUid()))", replace: ""}
 - {rule: no room is kept for who waits for its node, file: observe/Rivals.java, find: "&& rival.failover().kind() != FailoverPolicy.Kind.NEVER", replace: ""}

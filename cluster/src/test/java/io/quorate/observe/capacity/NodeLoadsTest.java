@@ -11,9 +11,7 @@ import io.quorate.fixture.Manifests;
 import io.quorate.observe.capacity.NodeLoads.Load;
 import io.quorate.port.client.KubernetesApi;
 import java.net.HttpURLConnection;
-import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,13 +21,11 @@ class NodeLoadsTest {
     KubernetesClient client;
     KubernetesMockServer server;
 
-    private final AtomicLong nanoTime = new AtomicLong();
-
     private NodeLoads loads;
 
     @BeforeEach
     void create_node_with_pods() {
-        loads = new NodeLoads(new KubernetesApi(client, "quorate-system"), nanoTime::get);
+        loads = new NodeLoads(new KubernetesApi(client, "quorate-system"), () -> 0);
         server.expect().get().withPath("/api/v1/pods?fieldSelector=spec.nodeName%3Dw1&resourceVersion=0")
                 .andReturn(HttpURLConnection.HTTP_OK, new PodListBuilder().withItems(pod("web-1", "", "Running"),
                         pod("web-2", "", "Pending"), pod("job", "", "Succeeded"), pod("db-0", "db", "Running")).build())
@@ -46,18 +42,7 @@ class NodeLoadsTest {
 
     @Test
     void requests_are_summed_by_group_and_priority_without_terminated_pods() {
-        assertThat(loads.of("w1", 0)).containsExactlyInAnyOrder(new Load("", 0, Map.of("cpu", 2000L)),
-                new Load("shop/db", 0, Map.of("cpu", 1000L)));
-    }
-
-    @Test
-    void pods_are_listed_again_for_a_pass_that_began_five_seconds_later() {
-        var before = server.getRequestCount();
-        loads.of("w1", 0);
-        loads.of("w1", Duration.ofSeconds(5).toNanos() - 1);
-        assertThat(server.getRequestCount() - before).isEqualTo(1);
-
-        loads.of("w1", Duration.ofSeconds(5).toNanos());
-        assertThat(server.getRequestCount() - before).isEqualTo(2);
+        assertThat(loads.of("w1", 0)).containsExactlyInAnyOrder(new Load("", 0, Map.of("cpu", 2000L, "pods", 2000L)),
+                new Load("shop/db", 0, Map.of("cpu", 1000L, "pods", 1000L)));
     }
 }

@@ -162,7 +162,12 @@ final class Impact {
 
     /** Returns the node on which groups of a lower priority leave capacity for this one. */
     Optional<String> reservedNode() {
-        return isLost() ? Lists.find(declared().nodes(), hit::online) : Optional.empty();
+        if (!outage.hits(from)) {
+            return Optional.empty();
+        }
+        return declared().pool().isPresent()
+                ? Situation.of(vacated()).successor()
+                : Lists.find(remainingHosts(), node -> hit.online(node) && !hit.state().node(node).cordoned());
     }
 
     /** Returns whether the operator notices this group's failure no later than the other's, and so before that one can start. */
@@ -172,13 +177,9 @@ final class Impact {
                 && (isProvenByVotes() || !other.isProvenByVotes());
     }
 
-    /**
-     * Returns whether the other group is certain to leave capacity for this one on the node. Priorities apply once the lost node is
-     * recorded as down, and a failover by votes is faster than that.
-     */
+    /** Returns whether the other group is certain to leave capacity for this one on the node. */
     boolean outranks(Impact other, String node) {
-        return declared().priority() > other.declared().priority() && failsBefore(other) && !other.isProvenByVotes()
-                && !other.isInDoubt()
+        return declared().priority() > other.declared().priority() && failsBefore(other) && !other.isInDoubt()
                 && reservedNode().equals(Optional.of(node))
                 && allocation().filter(held -> on(node).allocation().requests().entrySet().stream()
                         .allMatch(asked -> asked.getKey().equals(Allocation.PODS)

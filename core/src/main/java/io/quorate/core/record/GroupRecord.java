@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The record of one group: the source of truth about who is active. It knows every instance before it exists and until
@@ -210,6 +211,13 @@ public record GroupRecord(long epoch, List<String> owners, Optional<Claim> claim
     public boolean uses(String node) {
         return held().filter(c -> c.node().equals(node)).isPresent()
                 || Lists.any(unsettled(), i -> i.node().equals(node));
+    }
+
+    /** Returns when the claim last changed or an instance was last proven stopped. */
+    public Instant lastChange() {
+        return Stream
+                .concat(Stream.of(since), instances.stream().flatMap(i -> i.evidence().stream()).map(Evidence::time))
+                .max(Comparator.naturalOrder()).orElseThrow();
     }
 
     /** Returns when the resource's latest instance was proven stopped, or {@link #since} if none was. */

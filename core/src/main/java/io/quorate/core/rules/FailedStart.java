@@ -107,10 +107,9 @@ public final class FailedStart {
                         owner -> owner.reason() == Reason.NoRoom || owner.reason() == Reason.NotSchedulable)) {
             return Optional.empty();
         }
-        return isOverdue(s, s.record().since())
-                && !Lists.any(s.declared().workloads(), r -> !isOverdue(s, s.record().lastStop(r.name())))
-                        ? Optional.of(Refusal.of("Start", Reason.NoEligibleOwner, StartBlockers.nobody(s)))
-                        : Optional.empty();
+        return isOverdue(s, s.record().lastChange())
+                ? Optional.of(Refusal.of("Start", Reason.NoEligibleOwner, StartBlockers.nobody(s)))
+                : Optional.empty();
     }
 
     /** Returns whether the group has a pod to start, and none on a node. */

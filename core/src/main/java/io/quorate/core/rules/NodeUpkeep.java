@@ -5,14 +5,17 @@ import io.quorate.core.owners.LateWrites;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.proof.Fencing;
 import io.quorate.core.record.Allocation;
+import io.quorate.core.record.Claim;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.NodeRecord;
+import io.quorate.core.record.ReleaseReason;
 import io.quorate.core.spec.Declaration;
 import io.quorate.core.state.NodeHealth;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.step.Change;
 import io.quorate.core.step.Step;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,6 +32,8 @@ import java.util.function.Predicate;
  * down, boot, and whether a group still needs the record.
  */
 public final class NodeUpkeep {
+
+    private static final Duration VACATED = Duration.ofSeconds(30);
 
     private NodeUpkeep() {}
 
@@ -159,10 +164,21 @@ public final class NodeUpkeep {
         return steps;
     }
 
-    /** What a lost node had allotted tells others whose room to leave free elsewhere, until the group has moved. */
+    /** What a lost or drained node had allotted tells others whose room to leave free elsewhere, until the group has moved. */
     private static boolean moves(Situation s, NodeRecord lost) {
-        return lost.recovery() == NodeRecord.Recovery.DOWN && s.record().held().isEmpty() && s.quorum().yes()
+        return (lost.recovery() == NodeRecord.Recovery.DOWN || isVacated(s, lost.node())) && s.record().held().isEmpty()
+                && s.quorum().yes()
                 && s.declared().lists(lost.node()) && s.declared().run() == Declaration.Run.ALWAYS;
+    }
+
+    /**
+     * Returns whether the group has just left the node in a drain or for lack of votes. Others may still start on such a node, so its
+     * allocation there must not last.
+     */
+    private static boolean isVacated(Situation s, String node) {
+        return s.record().claim().filter(claim -> claim.node().equals(node)).flatMap(Claim::left)
+                .filter(why -> why == ReleaseReason.Cordoned || why == ReleaseReason.NodeSilent).isPresent()
+                && s.state().now().isBefore(s.record().lastChange().plus(VACATED));
     }
 
     /**
