@@ -345,6 +345,55 @@ spec:
                     - Never
                     - NextInOrder
                     type: string
+                  unhealthyConditions:
+                    description: Node conditions, as node-problem-detector sets them,
+                      that make an owner ineligible. The group moves off such a node
+                      if a healthy owner can take over, and starts on one only if
+                      no healthy owner can. At most 16.
+                    items:
+                      properties:
+                        duration:
+                          default: 30s
+                          description: 'How long the condition must have had that
+                            status, by its lastTransitionTime, before the group leaves
+                            the node: 0s to 24h.'
+                          maxLength: 16
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'spec.failover.unhealthyConditions[].duration:
+                              must be a duration from 0s to 24h, such as 20s or 1m30s'
+                            rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$')
+                              && duration(self) >= duration('0s') && duration(self)
+                              <= duration('24h')
+                        status:
+                          default: True
+                          description: 'The status that means that the node is unhealthy:
+                            True, False or Unknown.'
+                          enum:
+                          - True
+                          - False
+                          - Unknown
+                          type: string
+                        type:
+                          description: The type of the condition, such as KernelDeadlock
+                            or ReadonlyFilesystem.
+                          maxLength: 316
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be the type of a condition as kubectl describe
+                              node shows it, such as KernelDeadlock
+                            rule: self.matches(r'^([a-z0-9][-.a-z0-9]*/)?[A-Za-z0-9][-._A-Za-z0-9]*$')
+                      required:
+                      - type
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'spec.failover.unhealthyConditions: must not list
+                          Ready, which spec.failover.gracePeriod covers; remove the
+                          entry'
+                        rule: self.type != 'Ready'
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
                 type: object
               fencing:
                 default:

@@ -33,6 +33,7 @@ import io.quorate.observe.capacity.RoomReading;
 import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.observe.node.ControlPlaneNodes;
 import io.quorate.observe.node.Fences;
+import io.quorate.observe.node.NodeProblems;
 import io.quorate.observe.node.Nodes;
 import io.quorate.observe.policy.Declarations;
 import io.quorate.observe.policy.Expressions;
@@ -155,7 +156,8 @@ public final class Observer {
         var rooms = new RoomReading(api, loads, api.liveReadsSince());
         var seeker = optional.orElse(() -> rooms.of(declared, forecast.pods()),
                 () -> rooms.withoutVolumes(declared, forecast.pods()));
-        var judge = new NodeJudge(seeker, new PodPreferences(api, peers, declared, forecast.pods()), optional);
+        var judge = new NodeJudge(seeker, new PodPreferences(api, peers, declared, forecast.pods()),
+                NodeProblems.of(group), optional);
         var uids = Stream.concat(pods.stream().map(p -> p.getMetadata().getUid()),
                 record.instances().stream().map(Instance::podUid)).collect(Collectors.toSet());
         // A seal can come before a heartbeat is overdue. Only a read shows that the kubelet has not outlived the votes.

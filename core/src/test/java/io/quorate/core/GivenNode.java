@@ -11,6 +11,7 @@ import io.quorate.core.state.Barrier;
 import io.quorate.core.state.Heartbeat;
 import io.quorate.core.state.LivenessTiming;
 import io.quorate.core.state.NodeHealth;
+import io.quorate.core.state.NodeProblem;
 import io.quorate.core.state.ObservedFence;
 import io.quorate.core.state.ObservedNode;
 import io.quorate.core.state.OutOfService;
@@ -57,6 +58,7 @@ final class GivenNode {
     private final List<String> softTaints = new ArrayList<>();
     private Optional<String> alsoListedBy = Optional.empty();
     private int load;
+    private Optional<NodeProblem> problem = Optional.empty();
     private Preference preference = Preference.MET;
     private ObservedNode.Fencer fencer = ObservedNode.Fencer.NOTHING;
     private Optional<Long> allotted;
@@ -83,7 +85,7 @@ final class GivenNode {
      * {@code clone} (another machine, from the same disk image), {@code registered anew}, {@code no record}, {@code record up|down}, {@code up for 5m},
      * {@code lost 40m and 20m and 1m ago}, {@code allotted 3} (for what its pods ask), {@code allotted 3 for cpu 1}, {@code apart from nobody} (as its room says, whatever the group declares),
      * {@code not allotted}, {@code listed by shop/other}, {@code room of shop/other [for cpu 2]}, {@code room of shop/other apart from this}, {@code free cpu 2
-     * memory 4}, {@code load 300}, {@code unpreferred 100}, {@code crowded 100}, {@code barrier WORDS}, {@code soft-taint KEY}, {@code fenceable [by a person]}, {@code broken method}, {@code fenced boot 1}, {@code noted boot
+     * memory 4}, {@code load 300}, {@code unhealthy 1m} (the limit is 30s), {@code unpreferred 100}, {@code crowded 100}, {@code barrier WORDS}, {@code soft-taint KEY}, {@code fenceable [by a person]}, {@code broken method}, {@code fenced boot 1}, {@code noted boot
      * 1} (its record says that it renewed its Lease under the taint), and {@code fence
      * running|succeeded|failed|contradicted|attested [for its silence] of boot 1 [on another machine] covers db-0 and db-1}.
      */
@@ -93,7 +95,7 @@ final class GivenNode {
             word(words[0], words.length > 1 ? words[1] : "");
         }
         var machine = exists ? machine() : new Machine("", "", "", "", "");
-        var room = new ObservedNode.Room(free, load, barriers, softTaints, preference,
+        var room = new ObservedNode.Room(free, load, barriers, softTaints, preference, problem,
                 alsoListedBy.map(Set::of).orElse(Set.of()));
         var bare = new ObservedNode(name, exists, machine, heartbeat, exists && notReady.isZero(), notReady, cordoned,
                 remediation, outOfService, room, fences, fencer, Optional.empty());
@@ -161,6 +163,8 @@ final class GivenNode {
             case "listed" -> alsoListedBy = Optional.of(rest.substring("by ".length()));
             case "unpreferred" -> preference = new Preference(Integer.parseInt(rest), 0);
             case "crowded" -> preference = new Preference(0, Integer.parseInt(rest));
+            case "unhealthy" -> problem = Optional
+                    .of(new NodeProblem("KernelDeadlock=True", Given.NOW.minus(Given.span(rest)).plusSeconds(30)));
             case "load" -> load = Integer.parseInt(rest);
             case "barrier" -> barriers.add(new Barrier(rest, "suits the pod", !rest.startsWith("taint ")));
             case "fenceable" -> fencer = rest.isEmpty() ? ObservedNode.Fencer.METHOD : ObservedNode.Fencer.PERSON;

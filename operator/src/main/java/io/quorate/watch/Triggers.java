@@ -23,6 +23,7 @@ import io.quorate.api.v1alpha1.ResourceGroupStatus;
 import io.quorate.api.v1alpha1.RunPolicy;
 import io.quorate.observe.capacity.VolumeDrivers;
 import io.quorate.observe.node.Fences;
+import io.quorate.observe.node.NodeProblems;
 import io.quorate.observe.node.Nodes;
 import io.quorate.observe.policy.Declarations;
 import io.quorate.observe.workload.PodRequests;
@@ -163,7 +164,7 @@ public final class Triggers {
     private static List<Object> planInputs(Node node) {
         var taints = node.getSpec().getTaints().stream()
                 .map(t -> Arrays.asList(t.getKey(), t.getValue(), t.getEffect())).toList();
-        return List.of(Nodes.machine(node), Nodes.ready(node), Nodes.isLeaving(node),
+        return List.of(Nodes.machine(node), Nodes.ready(node), Nodes.isLeaving(node), NodeProblems.inputs(node),
                 Optional.ofNullable(node.getSpec().getUnschedulable()),
                 Optional.ofNullable(node.getMetadata().getLabels()), taints,
                 Optional.ofNullable(node.getStatus()).map(NodeStatus::getAllocatable));

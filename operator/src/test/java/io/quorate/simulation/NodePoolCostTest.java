@@ -26,7 +26,7 @@ class NodePoolCostTest {
     void startGroup() {
         var defaults = new ResourceGroupSpec(null, null, new QuorumSpec(null, null, null, null, OnLoss.Suspend, null),
                 null,
-                new FailoverSpec(null, "20s", null, null, null, null), null, null, null, null, null, null, null);
+                new FailoverSpec(null, "20s", null, null, null, null, null), null, null, null, null, null, null, null);
         world.groups.declare("db", Pools.selecting(defaults, 3), true, "1");
         world.power.makeReliable();
         cluster.advance(30);

@@ -37,7 +37,8 @@ final class Pools {
                 null,
                 new FailoverSpec(failover.policy() == FailoverKind.Never ? FailoverKind.NextInOrder : failover.policy(),
                         failover.gracePeriod(),
-                        failover.notReadyFor(), failover.applicationFailures(), null, null),
+                        failover.notReadyFor(), failover.applicationFailures(), null, null,
+                        failover.unhealthyConditions()),
                 null, spec.fencing(), spec.resources(),
                 constraints == null
                         ? null

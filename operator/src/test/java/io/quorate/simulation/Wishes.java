@@ -93,7 +93,7 @@ final class Wishes {
                 : FailoverKind.NextInOrder;
         return new FailoverSpec(policy, random.nextInt(3) == 0 ? "40s" : "20s", oneIn(4) ? "15s" : null, oneIn(3)
                 ? new ApplicationFailuresSpec(1 + random.nextInt(3), null, "1m")
-                : null, null, null);
+                : null, null, null, null);
     }
 
     private FailbackSpec failback() {

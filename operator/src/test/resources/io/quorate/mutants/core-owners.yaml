@@ -6,7 +6,7 @@
 - {rule: a group starts after another, file: core/owners/Constraints.java, find: "of(state, Kind.START_AFTER).filter(c -> !other(state, c).ready())", replace: "of(state, Kind.START_AFTER).filter(c -> false)"}
 - {rule: a node is tried later with each failure there, file: core/owners/FailureBackoff.java, find: "FIRST.multipliedBy(1L << left.size() - 1)", replace: "FIRST"}
 - {rule: who has failed everywhere since he came up last asks for a person, file: core/owners/FailureBackoff.java, find: "nodes.add(decided.from());", replace: ""}
-- {rule: only a failure of the group is a setback, file: core/owners/FailureBackoff.java, find: "d.from().equals(node) && d.left().filter(ReleaseReason::failed).isPresent()", replace: "d.from().equals(node)"}
+- {rule: only a failure of the group is a setback, file: core/owners/FailureBackoff.java, find: "d.from().equals(node) && d.left().filter(why -> why.failed() || why == ReleaseReason.NodeUnhealthy).isPresent()", replace: "d.from().equals(node)"}
 - {rule: a node is avoided longer with each loss, file: core/owners/FlappingBackoff.java, find: "FIRST.multipliedBy(1L << losses.size() - OFTEN)", replace: "FIRST"}
 - {rule: "pool: the first list is complete", file: core/owners/OwnerCandidates.java, find: "first.size() == pool.get().count()", replace: "true"}
 - {rule: "pool: only an online node is a candidate", file: core/owners/OwnerCandidates.java, find: "state.standing(n) == NodeHealth.ONLINE", replace: "true"}
@@ -99,3 +99,6 @@
 - {rule: "storage: a watched pod whose agent is gone waits for the seal", file: core/owners/LateWrites.java, find: "agents.seal().isObstructed() && agents.seal().permanentVotes()", replace: "true"}
 - {rule: "storage: a disconnected agent may still have an armed watchdog", file: core/owners/LateWrites.java, find: "&& agents.seal().permanentVotes()", replace: ""}
 - {rule: "pool: rejections do not lead through the whole pool", file: core/owners/Vacancy.java, find: "rejections.size() <= 2 * OwnerSelection.count(s)", replace: "true"}
+- {rule: "unhealthy: no move to another unhealthy node", file: core/owners/UnhealthyNodes.java, find: "isUnhealthy(s.state(), next)", replace: "false"}
+- {rule: "unhealthy: repeated moves wait", file: core/owners/UnhealthyNodes.java, find: "moves.size() < FREE_MOVES", replace: "true"}
+- {rule: "unhealthy: an unhealthy owner is the last resort", file: core/owners/UnhealthyNodes.java, find: "alternative && owner.takeOver()", replace: "owner.takeOver()"}

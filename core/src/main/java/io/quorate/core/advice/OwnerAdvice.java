@@ -20,7 +20,8 @@ public final class OwnerAdvice {
 
     /** Returns the remedies for online owners before those for lost ones, because they take effect sooner. */
     static List<Remedy> of(Situation s) {
-        return s.owners().stream().filter(owner -> owner.barred() || isBlockedClaim(s, owner))
+        return s.owners().stream()
+                .filter(owner -> owner.barred() || owner.reason() == Reason.NodeUnhealthy || isBlockedClaim(s, owner))
                 .sorted(Comparator.comparing(owner -> rank(s, owner))).flatMap(owner -> of(s, owner).stream()).toList();
     }
 
@@ -50,7 +51,7 @@ public final class OwnerAdvice {
             case OutOfService -> s.state().node(node).leftOut()
                     ? FenceTaint.removal(node)
                     : Kubectl.describeNode("Repair " + node + ", then remove its out-of-service taint", node);
-            case NodeSilent, NotReady, Fenced -> Kubectl.describeNode("Repair " + node, node);
+            case NodeSilent, NotReady, Fenced, NodeUnhealthy -> Kubectl.describeNode("Repair " + node, node);
             case NodeMissing -> s.declared().pool().isPresent()
                     ? null
                     : kubectl.editGroup("Replace " + node + " with a node that exists");

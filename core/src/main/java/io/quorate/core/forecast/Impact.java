@@ -3,7 +3,9 @@ package io.quorate.core.forecast;
 import io.quorate.core.forecast.Outcome.Result;
 import io.quorate.core.owners.Capacity;
 import io.quorate.core.owners.Constraints;
+import io.quorate.core.owners.Owner;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Allocation;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Lists;
@@ -149,6 +151,9 @@ final class Impact {
     Optional<String> risk() {
         return baseline.doubt().or(() -> baseline.risk().apply(outage)).or(
                 () -> hit.state().surroundings().nextPods().risks().stream().findFirst().map(NextPods.Risk::message))
+                .or(() -> blocksDrain() && hit.successor().isEmpty()
+                        ? Lists.find(hit.owners(), owner -> owner.reason() == Reason.NodeUnhealthy).map(Owner::message)
+                        : Optional.empty())
                 .or(() -> proof().isPresent()
                         ? Optional.empty()
                         : Optional.of("It moves only if the Node object of " + from + " is deleted."));

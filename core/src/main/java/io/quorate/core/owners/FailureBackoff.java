@@ -29,7 +29,8 @@ public final class FailureBackoff {
     /** The decisions to leave the node for it, the latest first. */
     private static List<Decision> left(GroupRecord record, String node) {
         return Lists.filter(record.history(),
-                d -> d.from().equals(node) && d.left().filter(ReleaseReason::failed).isPresent());
+                d -> d.from().equals(node)
+                        && d.left().filter(why -> why.failed() || why == ReleaseReason.NodeUnhealthy).isPresent());
     }
 
     static boolean since(GroupRecord record, String node, Instant when) {

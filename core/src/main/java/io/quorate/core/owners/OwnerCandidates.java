@@ -77,7 +77,8 @@ public final class OwnerCandidates {
 
     /** Returns whether the group could start on the node if it were an owner. */
     static boolean canRun(GroupState state, GroupRecord record, String node) {
-        return !Succession.of(state, record, List.of(node)).getFirst().barred();
+        return !UnhealthyNodes.isUnhealthy(state, node)
+                && !Succession.of(state, record, List.of(node)).getFirst().barred();
     }
 
     /** Returns how many nodes of the list share the node's value of {@code spreadBy}. */

@@ -38,7 +38,7 @@ public final class Succession {
         for (var name : list) {
             owners.add(owner(state, record, state.node(name), asked));
         }
-        return List.copyOf(owners);
+        return UnhealthyNodes.applyTo(List.copyOf(owners), state, record);
     }
 
     private static Owner owner(GroupState state, GroupRecord record, ObservedNode node, Map<String, Long> asked) {

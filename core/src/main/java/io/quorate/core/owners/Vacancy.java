@@ -60,7 +60,8 @@ public record Vacancy(String node, Cause cause) {
                 && s.state().surroundings().podHasAgentVolume()) {
             return Optional.of(Cause.NO_AGENT);
         }
-        return Optional.of(Cause.CANNOT_RUN).filter(_ -> isUseless(s, owner) || hasRejected(s, owner))
+        return Optional.of(Cause.CANNOT_RUN).filter(
+                _ -> isUseless(s, owner) || hasRejected(s, owner) || UnhealthyNodes.isDue(s.state(), owner.node()))
                 .or(() -> Optional.of(Cause.LESS_PREFERRED)
                         .filter(_ -> Preference.MET.isBetterThan(relevant(s, node.room().preference()))));
     }

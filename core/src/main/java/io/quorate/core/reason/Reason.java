@@ -66,6 +66,7 @@ public enum Reason {
     NodeMissing(INFO, "The Node object does not exist."),
     NodeNotReady(INFO, "The active node is not Ready, so the status of its pods may be out of date."),
     NodeSilent(INFO, "The node sends no heartbeats, or the group's other nodes cannot reach it."),
+    NodeUnhealthy(INFO, "The node has a condition that spec.failover.unhealthyConditions lists."),
     NotActive(INFO, "The group holds no claim, so there is nothing to fail over."),
     NotGated(INFO, "A pod that never passed the scheduling gate may be running."),
     NotHome(INFO, "The startup policy lets the group start only on its first owner."),

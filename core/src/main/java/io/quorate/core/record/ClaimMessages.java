@@ -66,6 +66,7 @@ public final class ClaimMessages {
             case OwnerRemoved -> node + " was removed from spec.nodes";
             case Cordoned -> node + " was cordoned";
             case Remediation -> "a remediation was about to reboot or power off " + node;
+            case NodeUnhealthy -> node + " had an unhealthy condition";
             case Relocation -> "a Relocation requested a move";
             case FollowsGroup -> "it must run on the same node as another group";
             case GroupIsThere -> "it must not share " + node + " with another group";

@@ -45,6 +45,8 @@ public enum ReleaseReason {
     OwnerRemoved(Kind.MOVED), Cordoned(Kind.MOVED),
     /** Somebody else is about to reboot the node, or to switch it off. */
     Remediation(Kind.MOVED),
+    /** The node has a condition that the group lists as unhealthy. */
+    NodeUnhealthy(Kind.MOVED),
     /** A {@code Relocation} asks for another node. */
     Relocation(Kind.MOVED),
     /** The group has to be where another group is. */

@@ -12,6 +12,7 @@ import io.quorate.core.owners.DeletedOwners;
 import io.quorate.core.owners.OwnerSelection;
 import io.quorate.core.owners.SelectionStatus;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.owners.UnhealthyNodes;
 import io.quorate.core.proof.Remedies;
 import io.quorate.core.proof.Sequence;
 import io.quorate.core.reason.Reason;
@@ -137,7 +138,10 @@ final class Conditions {
     }
 
     private Condition running(String node) {
-        var onHold = Failover.refusal(s).or(() -> ClaimReview.urgent(s) ? ClaimReview.refusal(s) : Optional.empty())
+        var onHold = Failover.refusal(s)
+                .or(() -> ClaimReview.urgent(s) || UnhealthyNodes.mustLeave(s, node)
+                        ? ClaimReview.refusal(s)
+                        : Optional.empty())
                 .or(() -> Failback.waits(s)).map(r -> " " + r.what() + " is on hold. " + r.message()).orElse("");
         var pods = readyPods();
         return Active.yes(Reason.InstancesReady,

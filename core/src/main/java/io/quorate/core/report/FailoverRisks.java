@@ -2,6 +2,7 @@ package io.quorate.core.report;
 
 import io.quorate.core.owners.Capacity;
 import io.quorate.core.owners.Situation;
+import io.quorate.core.owners.UnhealthyNodes;
 import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Lists;
 import io.quorate.core.spec.FailoverPolicy;
@@ -24,6 +25,7 @@ final class FailoverRisks {
                         "It depends on group " + constraint.group() + ", which might not survive that failure."));
             }
         }
+        UnhealthyNodes.refusal(next, "").ifPresent(why -> risks.add(NextPods.unverified(why.message())));
         Capacity.contested(s.state(), active, next)
                 .ifPresent(what -> risks.add(NextPods.unverified("Node " + next.name()
                         + " has too little " + Capacity.describe(what) + " for all groups that could move there from "

@@ -63,6 +63,10 @@ public final class RequeueAfter {
         s.record().avoided().forEach(a -> again.at(a.until()));
         for (var node : s.list()) {
             Vacancy.deadline(s, node).ifPresent(again::at);
+            var problem = s.state().node(node).room().problem();
+            if (problem.isPresent()) {
+                again.at(problem.get().leaveAt());
+            }
             var backoff = FlappingBackoff.of(s.state(), node, "");
             if (backoff.isPresent()) {
                 backoff.get().until().ifPresent(again::at);

@@ -6,6 +6,7 @@ import io.quorate.core.owners.Situation;
 import io.quorate.core.owners.Startup;
 import io.quorate.core.owners.Succession;
 import io.quorate.core.owners.Unfit;
+import io.quorate.core.owners.UnhealthyNodes;
 import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Evidence;
@@ -118,7 +119,10 @@ public final class ClaimReview {
         }
         return Relocations.leave(s, node)
                 ? Optional.of(ReleaseReason.Relocation)
-                : Constraints.leave(s.state(), s.state().node(node));
+                : Constraints.leave(s.state(), s.state().node(node))
+                        .or(() -> UnhealthyNodes.mustLeave(s, node)
+                                ? Optional.of(ReleaseReason.NodeUnhealthy)
+                                : Optional.empty());
     }
 
     /** What would keep the group from starting elsewhere: what runs is not stopped for that. */
@@ -172,7 +176,8 @@ public final class ClaimReview {
     /** Why nothing is done for order's sake: it may be that the spec is being changed, too. */
     static Optional<Refusal> unplanned(Situation s, ReleaseReason why) {
         return underWay(s).or(() -> inTheWay(s)).or(() -> StartBlockers.undeclared(s))
-                .or(() -> Startup.beforeMove(s, why));
+                .or(() -> Startup.beforeMove(s, why))
+                .or(() -> why == ReleaseReason.NodeUnhealthy ? UnhealthyNodes.beforeMove(s) : Optional.empty());
     }
 
     /** Something is being stopped already: before that is proven the group could start nowhere else. */

@@ -7,6 +7,7 @@ import io.quorate.core.owners.Owner;
 import io.quorate.core.owners.Relocations;
 import io.quorate.core.owners.Situation;
 import io.quorate.core.owners.Succession;
+import io.quorate.core.owners.UnhealthyNodes;
 import io.quorate.core.reason.Reason;
 import io.quorate.core.record.Claim;
 import io.quorate.core.record.Lists;
@@ -108,7 +109,8 @@ public final class Failback {
         if (up.isEmpty()) {
             return Optional.of(Refusal.of(what, Reason.NotUp, "Node " + target + " is not recorded as up yet."));
         }
-        var struck = Succession.struck(s.state(), target, what);
+        var struck = Succession.struck(s.state(), target, what)
+                .or(() -> UnhealthyNodes.refusal(s.state().node(target), what));
         if (struck.isPresent()) {
             return struck;
         }

@@ -46,7 +46,7 @@ public record ObservedNode(String name, boolean exists, Machine machine, Heartbe
      * @param listedBy the keys of those groups on the active node that list this node too; known only if {@code free} names anything
      */
     public record Room(Map<String, Long> free, int load, List<Barrier> barriers, List<String> softTaints,
-            Preference preference, Set<String> listedBy) {
+            Preference preference, Optional<NodeProblem> problem, Set<String> listedBy) {
 
         public static final Room AMPLE = new Room(Map.of(), 0, List.of(), List.of());
 
@@ -59,19 +59,23 @@ public record ObservedNode(String name, boolean exists, Machine machine, Heartbe
 
         /** Describes a node that no other group of the active node lists. */
         public Room(Map<String, Long> free, int load, List<Barrier> barriers, List<String> softTaints) {
-            this(free, load, barriers, softTaints, Preference.MET, Set.of());
+            this(free, load, barriers, softTaints, Preference.MET, Optional.empty(), Set.of());
         }
 
         public Room withFree(Map<String, Long> next) {
-            return new Room(next, load, barriers, softTaints, preference, listedBy);
+            return new Room(next, load, barriers, softTaints, preference, problem, listedBy);
         }
 
         public Room withPreference(Preference next) {
-            return new Room(free, load, barriers, softTaints, next, listedBy);
+            return new Room(free, load, barriers, softTaints, next, problem, listedBy);
+        }
+
+        public Room withProblem(Optional<NodeProblem> next) {
+            return new Room(free, load, barriers, softTaints, preference, next, listedBy);
         }
 
         public Room withListedBy(Set<String> groups) {
-            return new Room(free, load, barriers, softTaints, preference, groups);
+            return new Room(free, load, barriers, softTaints, preference, problem, groups);
         }
 
         /** Returns whether the pods cannot run on the node until somebody changes something. */

@@ -1,11 +1,13 @@
 package io.quorate.api.v1alpha1;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The rules of a {@link ResourceGroup} that annotations have no words for. */
 final class GroupManifest {
@@ -149,6 +151,7 @@ final class GroupManifest {
         failures.get("limit").setMaximum(100.0);
         standard(failures.get("window"), "10m", "1m", "24h", "spec.failover.applicationFailures.window");
         standard(failures.get("avoidFor"), "30m", "1m", "168h", "spec.failover.applicationFailures.avoidFor");
+        unhealthyConditions(failover.getProperties().get("unhealthyConditions"));
         var failback = spec.getProperties().get("failback");
         Field.defaults(failback, "policy", "Never", "soakTime", "0s");
         Field.duration(failback.getProperties().get("soakTime"), "0s", "168h",
@@ -165,6 +168,20 @@ final class GroupManifest {
         Field.length(window.get("timeZone"), 1, 64);
         window.get("timeZone").setDefault(JsonNodeFactory.instance.textNode("UTC"));
         Field.duration(window.get("duration"), "1m", "168h", "spec.failback.window.duration");
+    }
+
+    private static void unhealthyConditions(JSONSchemaProps conditions) {
+        conditions.setXKubernetesListType("atomic");
+        conditions.setMaxItems(16L);
+        var fields = conditions.getItems().getSchema().getProperties();
+        Field.form(fields.get("type"), 316, "^([a-z0-9][-.a-z0-9]*/)?[A-Za-z0-9][-._A-Za-z0-9]*$",
+                "must be the type of a condition as kubectl describe node shows it, such as KernelDeadlock");
+        conditions.getItems().getSchema().setXKubernetesValidations(List.of(Field.rule("self.type != 'Ready'",
+                "spec.failover.unhealthyConditions: must not list Ready, which spec.failover.gracePeriod covers; remove the entry")));
+        fields.get("status").setEnum(
+                Stream.of("True", "False", "Unknown").<JsonNode>map(JsonNodeFactory.instance::textNode).toList());
+        fields.get("status").setDefault(JsonNodeFactory.instance.textNode("True"));
+        standard(fields.get("duration"), "30s", "0s", "24h", "spec.failover.unhealthyConditions[].duration");
     }
 
     private static void status(JSONSchemaProps status) {
