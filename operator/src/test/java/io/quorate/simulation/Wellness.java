@@ -64,7 +64,8 @@ final class Wellness {
             return active(group, report) || triesLater(group) || reportsContradiction(group, report)
                     || mayWait(group, spec)
                             && (report.condition(ConditionType.Stalled).answer() != Answer.TRUE
-                                    || asksForItsNode(report) || asksForAGroup(spec, report));
+                                    || asksForItsNode(report) || asksForAGroup(spec, report)
+                                    || asksForRoom(group, spec, report));
         }
         if (world.judge.record(group).held().isPresent()
                 && !world.judge.record(group).owners().equals(Votes.owners(spec))) {
@@ -103,6 +104,12 @@ final class Wellness {
     private boolean asksForItsNode(Report report) {
         return report.condition(ConditionType.Stalled).reason() == Reason.NoEligibleOwner
                 && report.activeNode().filter(n -> !on(n)).isPresent();
+    }
+
+    /** An owner that is on lacks the capacity, and nothing makes room for a gated pod. */
+    private boolean asksForRoom(String group, ResourceGroupSpec spec, Report report) {
+        return report.condition(ConditionType.Stalled).reason() == Reason.NoEligibleOwner
+                && spec.nodes().stream().anyMatch(node -> on(node) && !world.neighbourhood.room(group, node));
     }
 
     /** It starts after a group that somebody has deleted. */

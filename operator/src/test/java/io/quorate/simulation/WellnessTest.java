@@ -2,8 +2,10 @@ package io.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.v1alpha1.RunPolicy;
 import io.quorate.core.reason.Reason;
 import io.quorate.core.report.ConditionType;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class WellnessTest {
@@ -30,5 +32,23 @@ class WellnessTest {
                 .isEqualTo(Reason.Contradiction);
         assertThat(new Wellness(world, cluster.operator).well("web")).isTrue();
         assertThat(world.exemptions).containsExactly(Exemption.CONSTRAINTS_CONTRADICT);
+    }
+
+    @Test
+    void a_group_for_which_no_owner_has_room_is_stalled_until_somebody_makes_some() {
+        var cluster = new HealthyCluster();
+        var world = cluster.world;
+        List.of("a", "b", "c").forEach(group -> cluster.start(group, OWNERS, Kubelet.CPUS));
+        cluster.start("db", OWNERS, 1);
+        cluster.advance(600);
+
+        assertThat(world.running("db")).isEmpty();
+        assertThat(cluster.operator.report("db").condition(ConditionType.Stalled).reason())
+                .isEqualTo(Reason.NoEligibleOwner);
+        assertThat(new Wellness(world, cluster.operator).well("db")).isTrue();
+
+        world.groups.run("a", RunPolicy.Stopped);
+        cluster.advance(90);
+        assertThat(world.running("db")).hasSize(1);
     }
 }
