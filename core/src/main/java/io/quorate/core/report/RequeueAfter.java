@@ -90,7 +90,7 @@ public final class RequeueAfter {
         if (again.waits(report) || ClaimReview.urgent(s) || Stopping.lingers(s)) {
             again.in(WAITING);
             s.record().unsettled().forEach(i -> WorkloadFailure.refused(s, i).ifPresent(again::at));
-            s.record().unsettled().forEach(i -> FailedStart.deadlines(s, i).forEach(again::at));
+            s.record().unsettled().forEach(i -> FailedStart.deadline(s, i).ifPresent(again::at));
         }
         return again.soonest;
     }

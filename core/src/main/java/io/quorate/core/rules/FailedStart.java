@@ -6,6 +6,7 @@ import io.quorate.core.reason.Remedy;
 import io.quorate.core.record.Instance;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.Sentences;
+import io.quorate.core.state.ObservedContainer;
 import io.quorate.core.state.ObservedPod;
 import io.quorate.core.state.StartFailure;
 import io.quorate.core.step.Refusal;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Decides when a group needs a person because its pod is rejected again and again, cannot be set up, or finds no room. */
 public final class FailedStart {
@@ -42,11 +42,11 @@ public final class FailedStart {
                 .or(() -> rejections(s)).or(() -> withoutPlace(s));
     }
 
-    /** Returns the times at which the pod of an instance may become a reason to stall. */
-    public static Stream<Instant> deadlines(Situation s, Instance instance) {
-        return s.pod(instance).filter(pod -> !pod.ready() && !pod.gate()).stream()
-                .flatMap(pod -> Stream.of(SHORT_PATIENCE, PATIENCE)
-                        .map(time -> s.state().now().plus(time).minus(pod.notReadyFor())));
+    /** Returns when the pod of an instance may next become a reason to stall. */
+    public static Optional<Instant> deadline(Situation s, Instance instance) {
+        return s.pod(instance).filter(pod -> !pod.ready() && !pod.gate()).map(ObservedPod::notReadyFor)
+                .map(waited -> s.state().now().plus(waited.compareTo(SHORT_PATIENCE) < 0 ? SHORT_PATIENCE : PATIENCE)
+                        .minus(waited));
     }
 
     /** Returns what the scheduler or the kubelet has against the pod, or an empty text. */
@@ -85,7 +85,7 @@ public final class FailedStart {
     /** No single pod waits long while the group goes from one rejection to the next, so the time is taken from the history. */
     private static Optional<Refusal> rejections(Situation s) {
         var rejections = s.record().rejections(s.state().now());
-        if (rejections.isEmpty() || !awaitsNode(s)) {
+        if (rejections.isEmpty() || !hasPod(s) || Lists.any(s.state().pods(), FailedStart::isAdmitted)) {
             return Optional.empty();
         }
         var attempts = s.record().history().stream().takeWhile(decision -> decision.times().ready().isEmpty()).toList();
@@ -101,7 +101,8 @@ public final class FailedStart {
 
     /** Capacity, taints and drivers often come back by themselves, but nothing brings that about for a gated pod. */
     private static Optional<Refusal> withoutPlace(Situation s) {
-        if (s.successor().isPresent() || !awaitsNode(s) || !s.state().surroundings().rivals().isEmpty()
+        if (s.successor().isPresent() || !hasPod(s) || !ClaimReview.idle(s)
+                || !s.state().surroundings().rivals().isEmpty()
                 || s.record().held().filter(claim -> StartBlockers.serves(s, claim.node())).isPresent()
                 || !Lists.any(s.owners(),
                         owner -> owner.reason() == Reason.NoRoom || owner.reason() == Reason.NotSchedulable)) {
@@ -112,9 +113,15 @@ public final class FailedStart {
                 : Optional.empty();
     }
 
-    /** Returns whether the group has a pod to start, and none on a node. */
-    private static boolean awaitsNode(Situation s) {
-        return ClaimReview.idle(s) && (!s.candidates().isEmpty() || !s.record().unsettled().isEmpty());
+    private static boolean hasPod(Situation s) {
+        return !s.candidates().isEmpty() || !s.record().unsettled().isEmpty();
+    }
+
+    /** A kubelet rejects a pod within moments of its binding, and the group must not seem to recover for each of those. */
+    private static boolean isAdmitted(ObservedPod pod) {
+        return pod.node().isPresent() && !pod.terminal()
+                && (pod.notReadyFor().compareTo(SHORT_PATIENCE) >= 0
+                        || Lists.any(pod.containers(), ObservedContainer::everStarted));
     }
 
     private static boolean isOverdue(Situation s, Instant since) {
