@@ -45,7 +45,7 @@ public final class Advice {
         if (steps.isEmpty() && stall.isPresent()) {
             steps.add(s.declared().kubectl().describeGroup("Do what the condition Stalled says"));
         }
-        return steps.stream().limit(MAX_REMEDIES).toList();
+        return List.copyOf(steps).subList(0, Math.min(steps.size(), MAX_REMEDIES));
     }
 
     private static Remedy resume(Situation s) {

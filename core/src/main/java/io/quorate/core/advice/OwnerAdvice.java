@@ -9,6 +9,7 @@ import io.quorate.core.reason.Reason;
 import io.quorate.core.reason.Remedy;
 import io.quorate.core.record.Lists;
 import io.quorate.core.state.Barrier;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,9 +21,12 @@ public final class OwnerAdvice {
 
     /** Returns the remedies for online owners before those for lost ones, because they take effect sooner. */
     static List<Remedy> of(Situation s) {
-        return s.owners().stream()
-                .filter(owner -> owner.barred() || owner.reason() == Reason.NodeUnhealthy || isBlockedClaim(s, owner))
-                .sorted(Comparator.comparing(owner -> rank(s, owner))).flatMap(owner -> of(s, owner).stream()).toList();
+        var owners = new ArrayList<>(Lists.filter(s.owners(),
+                owner -> owner.barred() || owner.reason() == Reason.NodeUnhealthy || isBlockedClaim(s, owner)));
+        owners.sort(Comparator.comparingInt(owner -> rank(s, owner)));
+        var steps = new ArrayList<Remedy>();
+        owners.forEach(owner -> of(s, owner).ifPresent(steps::add));
+        return steps;
     }
 
     /** A cordon matters on the claimed node only while a pod waits to start there. */

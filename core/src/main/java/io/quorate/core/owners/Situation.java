@@ -231,7 +231,7 @@ public record Situation(GroupState state, GroupRecord record, boolean recorded, 
 
     /** Whether the record holds an instance and says nothing about a claim that let it through. */
     public boolean unclaimed() {
-        return record.claim().isEmpty() && record.unsettled().stream().anyMatch(i -> !i.ungated());
+        return record.claim().isEmpty() && Lists.any(record.unsettled(), i -> !i.ungated());
     }
 
     /** Whether it holds several, and says nothing about which of them is right, and one may be. */

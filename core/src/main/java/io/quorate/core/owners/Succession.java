@@ -18,6 +18,7 @@ import io.quorate.core.step.Refusal;
 import io.quorate.core.step.Refusal.Lasts;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -217,8 +218,11 @@ public final class Succession {
      * {@code PreferNoSchedule} taint, then with the fewest preferred constraints not kept, then in a pool as the pod prefers, then by policy.
      */
     static Optional<String> choice(GroupState state, GroupRecord record, List<Owner> owners) {
-        return owners.stream().filter(o -> o.takeOver() == Owner.TakeOver.READY).map(Owner::node)
-                .min(preference(state, record));
+        var ready = Lists.filter(owners, o -> o.takeOver() == Owner.TakeOver.READY);
+        return ready.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Collections.min(ready, Comparator.comparing(Owner::node, preference(state, record))).node());
     }
 
     static Comparator<String> preference(GroupState state, GroupRecord record) {

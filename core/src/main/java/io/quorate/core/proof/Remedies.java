@@ -166,7 +166,7 @@ public final class Remedies {
     /** Returns the accepted ways in which a user can declare the node off. */
     private static List<Remedy> declarations(Situation s, Instance instance, ObservedNode node) {
         var ways = new ArrayList<>(confirmations(s, instance));
-        var precondition = confirm(instance).text();
+        var precondition = Kubectl.precondition(node.name());
         if (s.declared().accepts(Evidence.Kind.OutOfService)) {
             ways.add(new Remedy(precondition,
                     "kubectl taint node " + node.name() + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"

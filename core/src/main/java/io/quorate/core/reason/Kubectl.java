@@ -27,8 +27,13 @@ public record Kubectl(String namespace, String group) {
 
     /** A kubelet can report any text as its boot ID, so it is quoted. */
     public static Remedy confirmStopped(String node, String bootId) {
-        return new Remedy("Only after you have verified that " + node + " is powered off",
-                "kubectl quorate confirm-stopped " + quote(node) + " --boot-id " + quote(bootId));
+        return new Remedy(precondition(node),
+                "kubectl quorate confirm-stopped " + node + " --boot-id " + quote(bootId));
+    }
+
+    /** Returns the text of any remedy that declares a node off. */
+    public static String precondition(String node) {
+        return "Only after you have verified that " + node + " is powered off";
     }
 
     private static String quote(String word) {

@@ -35,7 +35,7 @@ public record Contradiction(String part, String what) {
     private static Optional<Contradiction> instances(GroupRecord record) {
         for (var instance : record.instances()) {
             var pod = "pod " + instance.podUid();
-            if (record.instances().stream().filter(i -> i.podUid().equals(instance.podUid())).count() > 1) {
+            if (Lists.filter(record.instances(), i -> i.podUid().equals(instance.podUid())).size() > 1) {
                 return found("instances", pod + " is listed twice");
             }
             if (instance.epoch() > record.epoch()) {

@@ -1,7 +1,9 @@
 package io.quorate.core.record;
 
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Why a claim is released. The record keeps the name, and the next decisions read it again. A word of another version
@@ -60,6 +62,9 @@ public enum ReleaseReason {
         AT_REST, LOST, FAILED, MOVED
     }
 
+    private static final Map<String, ReleaseReason> BY_NAME = Arrays.stream(values())
+            .collect(Collectors.toUnmodifiableMap(ReleaseReason::name, reason -> reason));
+
     private final Kind kind;
 
     ReleaseReason(Kind kind) {
@@ -67,7 +72,7 @@ public enum ReleaseReason {
     }
 
     static Optional<ReleaseReason> of(String word) {
-        return Arrays.stream(values()).filter(r -> r.name().equals(word)).findFirst();
+        return Optional.ofNullable(BY_NAME.get(word));
     }
 
     /** Whether the next start is a start-up, and nothing was lost. */

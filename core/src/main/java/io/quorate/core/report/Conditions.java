@@ -44,6 +44,7 @@ import io.quorate.core.step.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -463,11 +464,15 @@ final class Conditions {
 
     /** What may still run, and where. */
     static String doubted(Situation s, List<Doubt> doubts) {
-        return doubts.stream().map(Doubt::instance).map(i -> i.pod()
-                + (i.node().isEmpty() ? " may still be started" : " may still be running on " + i.node())
-                + (s.replaced(i)
-                        ? " (a different machine now has that name)"
-                        : s.node(i.node()).map(n -> " (" + s.state().standing(n.name()).words() + ")").orElse("")))
-                .collect(Collectors.joining(". ")) + ".";
+        var sentences = new StringJoiner(". ", "", ".");
+        for (var doubt : doubts) {
+            var i = doubt.instance();
+            sentences.add(i.pod()
+                    + (i.node().isEmpty() ? " may still be started" : " may still be running on " + i.node())
+                    + (s.replaced(i)
+                            ? " (a different machine now has that name)"
+                            : s.node(i.node()).map(n -> " (" + s.state().standing(n.name()).words() + ")").orElse("")));
+        }
+        return sentences.toString();
     }
 }

@@ -197,9 +197,9 @@ public final class NodeUpkeep {
 
     /** The same for room on some nodes. */
     static List<Step> givenUp(Situation s, Collection<String> nodes) {
-        var kept = s.record().held().isEmpty() && nodes.stream().map(s.state()::node)
-                .flatMap(n -> n.record().flatMap(r -> r.allocationOf(s.declared().uid())).stream())
-                .anyMatch(a -> a.epoch() > s.record().epoch());
+        var kept = s.record().held().isEmpty() && Lists.any(List.copyOf(nodes),
+                n -> s.state().node(n).record().flatMap(r -> r.allocationOf(s.declared().uid()))
+                        .filter(a -> a.epoch() > s.record().epoch()).isPresent());
         return kept
                 ? List.of(new Step.WriteRecord(s.record().giveUp(),
                         Change.GivenUp,

@@ -19,9 +19,8 @@ class RemediesTest {
     @Test
     void the_machine_is_switched_off_first_and_the_word_is_for_the_boot_of_the_deletion() {
         assertThat(remedy(LOST.formatted("", "silent 40s, boot 2"))).isEqualTo(
-                "Power off n1. Make sure that the machine is off, then run `kubectl taint"
-                        + " node n1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` or"
-                        + " `kubectl quorate confirm-stopped n1 --boot-id boot-1`.");
+                "Power off n1. Make sure that the machine is off, then run `kubectl quorate confirm-stopped n1 --boot-id boot-1` or"
+                        + " `kubectl taint node n1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`.");
     }
 
     @Test
@@ -72,7 +71,7 @@ class RemediesTest {
     @Test
     void where_there_is_no_node_object_the_machine_is_brought_back_or_confirmed_off() {
         assertThat(remedy(LOST.formatted("", "missing"))).startsWith("There is no Node object n1 any more")
-                .endsWith("confirm-stopped n1 --boot-id boot-1`.");
+                .contains("confirm-stopped n1 --boot-id boot-1`.", "under the same name", "add NodeDeleted");
         assertThat(remedy(LOST.formatted(", accepts: [OutOfService]", "missing"))).doesNotContain("confirm-stopped");
     }
 
