@@ -23,6 +23,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
 import io.fabric8.kubernetes.api.model.storage.CSINode;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
+import io.fabric8.kubernetes.api.model.storage.VolumeAttachmentBuilder;
 import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.NodeFence;
@@ -73,6 +74,8 @@ final class ApiServer implements Api, FencingApi {
     final Map<String, CSINode> csiNodes = new TreeMap<>();
     /** The latest event about each pod, by its UID. */
     final Map<String, Event> podEvents = new HashMap<>();
+    /** By group, a pod outside it that uses its claim. No simulated kubelet or controller sees these pods. */
+    final Map<String, Pod> bystanders = new TreeMap<>();
     /** The ConfigMaps that are not records. */
     final Map<String, ConfigMap> settings = new TreeMap<>();
     /** Whether its admission policies put new pods behind the gate. */
@@ -131,7 +134,7 @@ final class ApiServer implements Api, FencingApi {
 
     @Override
     public List<Pod> podsWithLabels(String namespace, Map<String, String> labels) {
-        return pods.values().stream()
+        return Stream.concat(pods.values().stream(), bystanders.values().stream())
                 .filter(p -> p.getMetadata().getLabels().entrySet().containsAll(labels.entrySet())).toList();
     }
 
@@ -198,7 +201,7 @@ final class ApiServer implements Api, FencingApi {
         if (!known.equals(bound(pods.values(), node))) {
             outdated.run();
         }
-        return known;
+        return Stream.concat(known.stream(), bound(bystanders.values(), node).stream()).toList();
     }
 
     List<Pod> podsBoundNow(String node) { return bound(pods.values(), node); }
@@ -218,25 +221,24 @@ final class ApiServer implements Api, FencingApi {
     @Override
     public List<DeviceClass> deviceClasses() { return List.of(); }
 
+    /** Attaching and detaching are not simulated: a volume counts as attached wherever the operator asks. */
     @Override
     public Optional<VolumeAttachment> volumeAttachment(String name) {
-        throw new UnsupportedOperationException("no pod here has a volume");
+        return Optional.of(new VolumeAttachmentBuilder().withNewMetadata().withName(name)
+                .withFinalizers("external-attacher/simulated").endMetadata()
+                .withNewSpec().withNewSource().endSource().endSpec().build());
     }
 
     @Override
-    public List<String> volumesInUse(String node) {
-        throw new UnsupportedOperationException("no pod here has a volume");
-    }
+    public List<String> volumesInUse(String node) { return List.of(); }
 
     @Override
     public void replaceVolumesInUse(String node, List<String> expected, List<String> next) {
-        throw new UnsupportedOperationException("no pod here has a volume");
+        throw new UnsupportedOperationException("no node here lists a volume");
     }
 
     @Override
-    public void deleteVolumeAttachment(String name) {
-        throw new UnsupportedOperationException("no pod here has a volume");
-    }
+    public void deleteVolumeAttachment(String name) {}
 
     @Override
     public Optional<PersistentVolume> persistentVolume(String name) { return found(volumes, name); }

@@ -53,10 +53,12 @@ final class Controllers {
     final Map<String, Template> templates = new HashMap<>();
     /** Whether all pods have a volume that several nodes can write at once. */
     boolean sharedVolumes;
+    final PodNeeds needs;
     private int made;
 
     Controllers(ApiServer server) {
         this.server = server;
+        needs = new PodNeeds(server);
     }
 
     /** A StatefulSet makes a pod when there is none of that name. */
@@ -109,7 +111,8 @@ final class Controllers {
                         ? List.of(new VolumeMountBuilder().withName(AGENT.getName()).build())
                         : List.of())
                 .endContainer().withVolumes(server.waiting ? List.of(AGENT) : List.of())
-                .addAllToVolumes(sharedVolumes ? List.of(SHARED) : List.of()).endSpec()
+                .addAllToVolumes(sharedVolumes ? List.of(SHARED) : List.of())
+                .addAllToVolumes(needs.volumes(template.group())).endSpec()
                 .withNewStatus().withPhase("Pending").endStatus().build();
     }
 
@@ -128,12 +131,13 @@ final class Controllers {
             }
             var pinned = meant(pod);
             var node = server.nodes.get(pinned);
-            if (node != null && fits(pod, pinned) && !machines.get(pinned).full
+            var message = needs.schedulerMessage(pod, pinned);
+            if (message.isEmpty() && node != null && fits(pod, pinned) && !machines.get(pinned).full
                     && !Boolean.TRUE.equals(node.getSpec().getUnschedulable())
                     && !tainted(node)) {
                 server.bind(pod, pinned);
-            } else if (!Shapes.isUnschedulable(pod)) {
-                server.store(Shapes.unschedulable(pod));
+            } else if (!Shapes.isUnschedulable(pod, message.orElse("no room"))) {
+                server.store(Shapes.unschedulable(pod, message.orElse("no room")));
             }
         }
     }

@@ -28,6 +28,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Predicts an outage of a simulated cluster, lets it happen, and compares. */
 class ForecastTest {
@@ -60,17 +62,20 @@ class ForecastTest {
         assertThat(results.get(Result.Moves)).isGreaterThan(results.getOrDefault(Result.Unknown, 0));
     }
 
-    @Test
-    void the_higher_priority_gets_the_last_room() {
-        declare("high", "{nodes: [n1, n2, n3], priority: 10}", 2);
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+    void the_higher_priority_gets_the_last_room(boolean agents, boolean drain) {
+        cluster = new HealthyCluster(3, agents);
+        // Groups are reconciled in the order of their names.
+        declare("vital", "{nodes: [n1, n2, n3], priority: 10}", 2);
         declare("low", "{nodes: [n1, n2, n3]}", 2);
         declare("second", "{nodes: [n2, n1, n3]}", 2);
         declare("third", "{nodes: [n3, n1, n2]}", 4);
 
-        assertThat(predictAndCompare(Outage.losing(List.of("n1")), ""))
+        assertThat(predictAndCompare(drain ? new Outage(Set.of(), Set.of("n1")) : Outage.losing(List.of("n1")), ""))
                 .extracting(Outcome::group, Outcome::result, Outcome::to)
                 .containsExactly(tuple("shop/low", Result.StaysDown, List.of()),
-                        tuple("shop/high", Result.Moves, List.of("n2")),
+                        tuple("shop/vital", Result.Moves, List.of("n2")),
                         tuple("shop/second", Result.RunsOn, List.of()), tuple("shop/third", Result.RunsOn, List.of()));
     }
 

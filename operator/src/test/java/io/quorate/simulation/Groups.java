@@ -62,7 +62,8 @@ final class Groups {
                 .withGeneration(1L).withCreationTimestamp(server.now()).build();
         var labelled = new PodTemplateSpecBuilder().withNewMetadata().withLabels(template.labels()).endMetadata()
                 .withNewSpec().addNewContainer().withName("db").withNewResources().withRequests(template.requests())
-                .endResources().endContainer().endSpec().build();
+                .endResources().endContainer().withVolumes(world.controllers.needs.volumes(template.group())).endSpec()
+                .build();
         if (stateful) {
             server.statefulSets.put(name, new StatefulSetBuilder().withMetadata(meta).withNewSpec().withReplicas(1)
                     .withTemplate(labelled)

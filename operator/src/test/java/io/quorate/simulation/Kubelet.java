@@ -147,7 +147,8 @@ final class Kubelet {
     }
 
     private boolean mayStart(Machine machine, Machine.Container container) {
-        if (controllers.sharedVolumes && !machine.volumes.isMounted(container.uid)) {
+        if ((controllers.sharedVolumes && !machine.volumes.isMounted(container.uid))
+                || !controllers.needs.mounts(machine.node, container)) {
             return false;
         }
         if (container.waits) {
@@ -194,6 +195,8 @@ final class Kubelet {
             }
         } else if (Shapes.deleted(pod) || Shapes.over(pod)) {
             over(machine, pod);
+        } else if (!machine.awaited.containsKey(uid) && !controllers.needs.admits(machine.node, uid)) {
+            server.store(Shapes.rejected(pod, server.now()));
         } else {
             machine.awaited.putIfAbsent(uid, new Machine.Container(pod.getMetadata().getName(), uid,
                     Controllers.group(pod), Controllers.resource(pod), random.nextInt(8) == 0,

@@ -80,8 +80,10 @@ final class Shapes {
         return conditioned(pod, "Ready", "");
     }
 
-    static Pod unschedulable(Pod pod) {
-        return conditioned(pod, "PodScheduled", "Unschedulable");
+    static Pod unschedulable(Pod pod, String message) {
+        var rejected = conditioned(pod, "PodScheduled", "Unschedulable");
+        rejected.getStatus().getConditions().getLast().setMessage(message);
+        return rejected;
     }
 
     static boolean has(Pod pod, String type) {
@@ -89,8 +91,9 @@ final class Shapes {
                 .anyMatch(c -> c.getType().equals(type) && c.getStatus().equals("True"));
     }
 
-    static boolean isUnschedulable(Pod pod) {
-        return pod.getStatus().getConditions().stream().anyMatch(c -> "Unschedulable".equals(c.getReason()));
+    static boolean isUnschedulable(Pod pod, String message) {
+        return pod.getStatus().getConditions().stream()
+                .anyMatch(c -> "Unschedulable".equals(c.getReason()) && message.equals(c.getMessage()));
     }
 
     static boolean over(Pod pod) {
@@ -130,7 +133,7 @@ final class Shapes {
         var conditions = new ArrayList<PodCondition>();
         pod.getStatus().getConditions().stream().filter(c -> !c.getType().equals(type)).forEach(conditions::add);
         conditions.add(new PodConditionBuilder().withType(type).withStatus(holds ? "True" : "False").withReason(reason)
-                .withMessage(reason.isEmpty() ? null : "no room").build());
+                .build());
         return conditions;
     }
 

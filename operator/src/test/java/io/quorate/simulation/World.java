@@ -195,6 +195,7 @@ final class World {
 
     /** Controllers and the scheduler, each at its own time. */
     void others(boolean prompt) {
+        controllers.needs.pass();
         for (var one : List.<Runnable>of(controllers::statefulSets, controllers::replicaSets,
                 () -> controllers.scheduler(machines), () -> controllers.nodeMonitor(machines, millis),
                 controllers::collector, controllers::others, server::remember, () -> power.pass(prompt))) {
