@@ -55,6 +55,7 @@ import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -529,7 +530,9 @@ public final class KubernetesApi implements Api, FencingApi, AdmissionApi, Secre
     private static ApiException told(KubernetesClientException e) {
         var explained = Optional.ofNullable(e.getStatus()).map(Status::getDetails).map(StatusDetails::getCauses)
                 .filter(causes -> !causes.isEmpty()).isPresent();
-        var said = Optional.ofNullable(e.getStatus()).map(Status::getMessage).orElse(e.getMessage());
+        var said = Optional.ofNullable(e.getStatus()).map(Status::getMessage)
+                .or(() -> Optional.ofNullable(e.getMessage())) // A timeout in the client has no message.
+                .orElseGet(() -> "The request failed: " + Objects.requireNonNullElse(e.getCause(), e));
         return new ApiException(e.getCode(), explained, said, e);
     }
 
