@@ -237,7 +237,7 @@ final class NineNodes implements DemoStory {
     private void startOperator() {
         var settings = new HashMap<>(Map.of("QUORATE_NODE_DOWN_AFTER", "12s", "QUORATE_MASS_SILENCE_DELAY", "0s",
                 "QUORATE_KUBELET_MANAGERS", "kubelet,kwok"));
-        Installation.webhookPort(plane).ifPresent(port -> settings.put("QUORATE_WEBHOOK_PORT", port.toString()));
+        settings.putAll(Installation.webhookSettings(plane));
         operator = OperatorProcess.start(plane, OPERATOR, settings);
     }
 

@@ -6,6 +6,7 @@ import io.quorate.core.voting.Member;
 import io.quorate.e2e.cluster.AdmissionPolicies;
 import io.quorate.e2e.cluster.ControlPlane;
 import io.quorate.e2e.cluster.Groups;
+import io.quorate.e2e.cluster.Installation;
 import io.quorate.e2e.cluster.NodeNetwork;
 import io.quorate.e2e.cluster.NodePrograms;
 import io.quorate.e2e.cluster.OperatorProcess;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -154,12 +156,14 @@ public final class ThreeRealNodes implements DemoStory {
         var host = URI.create(plane.url()).getHost();
         var port = String.valueOf(Ports.choose().api());
         plane.helm("install", "quorate", chart.toString(), "--namespace", OPERATOR, "--create-namespace", "--set",
-                "operator.enabled=false", "--set", "agent.operatorURL=https://" + host + ":" + port, "--set",
+                "operator.enabled=false", "--set", Installation.webhookUrl(), "--set",
+                "agent.operatorURL=https://" + host + ":" + port, "--set",
                 "operator.image.repository=" + OperatorImage.REPOSITORY, "--set-string",
                 "operator.image.tag=" + OperatorImage.TAG);
         AdmissionPolicies.awaitEnforced(plane.client());
-        operator = OperatorProcess.start(plane, OPERATOR,
-                Map.of("QUORATE_AGENT_PORT", port, "QUORATE_AGENT_HOST", host));
+        var settings = new HashMap<>(Map.of("QUORATE_AGENT_PORT", port, "QUORATE_AGENT_HOST", host));
+        settings.putAll(Installation.webhookSettings(plane));
+        operator = OperatorProcess.start(plane, OPERATOR, settings);
     }
 
     /** By whose votes a node runs the group. */
