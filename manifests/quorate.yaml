@@ -2076,6 +2076,25 @@ metadata:
 
 ---
 # Source: quorate/templates/admission-webhook.yaml
+# To verify with a dry run that the API server reaches the webhook. No pod can have this name.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: quorate-drain-check
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.3.0
+rules:
+- apiGroups: [""]
+  resources: [pods/eviction]
+  resourceNames: [quorate_drain_check]
+  verbs: [create]
+
+---
+# Source: quorate/templates/admission-webhook.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -2350,6 +2369,24 @@ rules:
 - apiGroups: [quorate.io]
   resources: [resourcegroups]
   verbs: [get, list, watch]
+
+---
+# Source: quorate/templates/admission-webhook.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: quorate-drain-check
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.3.0
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: quorate-drain-check}
+subjects:
+- kind: ServiceAccount
+  name: quorate
+  namespace: quorate-system
 
 ---
 # Source: quorate/templates/admission-webhook.yaml

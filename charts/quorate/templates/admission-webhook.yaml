@@ -54,6 +54,35 @@ webhooks:
     apiVersions: [v1]
     operations: [CREATE]
     resources: [pods/eviction]
+{{- range .Values.watchNamespaces | default (list "") }}
+{{- $kind := ternary "Role" "ClusterRole" (ne . "") }}
+---
+# To verify with a dry run that the API server reaches the webhook. No pod can have this name.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: {{ $kind }}
+metadata:
+  name: quorate-drain-check
+  {{- with . }}
+  namespace: {{ . }}
+  {{- end }}
+  labels: {{- include "quorate.labels" $ | nindent 4 }}
+rules:
+- apiGroups: [""]
+  resources: [pods/eviction]
+  resourceNames: [quorate_drain_check]
+  verbs: [create]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: {{ $kind }}Binding
+metadata:
+  name: quorate-drain-check
+  {{- with . }}
+  namespace: {{ . }}
+  {{- end }}
+  labels: {{- include "quorate.labels" $ | nindent 4 }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: {{ $kind }}, name: quorate-drain-check}
+{{ include "quorate.subjects" $ }}
+{{- end }}
 {{- end }}
 {{- if include "quorate.webhooks" . }}
 {{- if not .Values.admission.webhookURL }}

@@ -1,5 +1,6 @@
 {{- if .Values.operator.enabled }}
-# helm test checks that an operator is the leader, and that new pods of groups get the scheduling gate.
+# helm test checks that an operator is the leader, that new pods of groups get the scheduling gate, and that the API server reaches
+# the drain webhook.
 apiVersion: v1
 kind: Pod
 metadata:

@@ -20,6 +20,7 @@ import io.quorate.api.v1alpha1.FencingMethod;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.config.Settings;
 import io.quorate.core.state.Agents;
+import io.quorate.observe.DrainCheck;
 import io.quorate.observe.Observer;
 import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.observe.node.BrakeReading;
@@ -40,6 +41,7 @@ import io.quorate.record.NodeRecords;
 import io.quorate.report.Events;
 import io.quorate.report.Reporter;
 import io.quorate.version.Version;
+import io.quorate.watch.DrainWebhookMonitor;
 import io.quorate.watch.EventSources;
 import io.quorate.watch.InformerStores;
 import java.time.Clock;
@@ -50,6 +52,7 @@ import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -77,6 +80,10 @@ public final class QuorateOperator implements AutoCloseable {
     private final Heartbeats heartbeats;
     private final SharedReads reads;
     private final GroupLoop loop;
+    private final DrainWebhookMonitor drainWebhook;
+    /** Separate from the timers for heartbeats, because a webhook that does not answer holds up a check for seconds. */
+    private final ScheduledExecutorService drainChecks = Executors
+            .newSingleThreadScheduledExecutor(Thread.ofVirtual().name("drain-check").factory());
     /** The lead is lost, a kind of object cannot be listened to any more, or it was closed. */
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Optional<AgentCoordinator> agents;
@@ -108,7 +115,11 @@ public final class QuorateOperator implements AutoCloseable {
         var observer = new Observer(api, clock, heartbeats, groupRecords, nodeRecords, settings.kubelets(),
                 settings.nodeDownAfter(), eventSources::hasRelocations, eventSources::remediation, said,
                 settings.sharedVolumes());
-        var reporter = new Reporter(api, clock, events);
+        drainWebhook = new DrainWebhookMonitor(Optional.of(new DrainCheck(api)).filter(_ -> settings.drainWebhook()),
+                eventSources::groups,
+                g -> eventSources.enqueue(g.getMetadata().getNamespace(), g.getMetadata().getName()),
+                System::nanoTime);
+        var reporter = new Reporter(api, clock, events, drainWebhook::conditionOf);
         operator = new Operator(overrider -> {
             overrider.withKubernetesClient(client).withCloseClientOnStop(false)
                     .withStopOnInformerErrorDuringStartup(false).withInformerStoppedHandler(this::deaf)
@@ -241,6 +252,8 @@ public final class QuorateOperator implements AutoCloseable {
         }
         eventSources.start();
         agents.ifPresent(AgentCoordinator::start);
+        var _ = drainChecks.scheduleWithFixedDelay(drainWebhook::poll, 0, DrainWebhookMonitor.POLL_INTERVAL.toMillis(),
+                TimeUnit.MILLISECONDS);
         started = true;
     }
 
@@ -262,6 +275,7 @@ public final class QuorateOperator implements AutoCloseable {
     public synchronized void close() {
         var led = leads;
         end();
+        drainChecks.shutdownNow();
         lease.ifPresent(LeaderLeaseMonitor::close);
         // What it is told of until the end, it hands on to these.
         try (eventSources) {

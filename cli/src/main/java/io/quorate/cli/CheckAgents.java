@@ -81,7 +81,7 @@ final class CheckAgents extends Subcommand implements Callable<Integer> {
                 .map(port -> new InetSocketAddress(InetAddress.ofLiteral(ip), Integer.parseInt(port))));
     }
 
-    private static Optional<String> variable(Pod agent, String name) {
+    static Optional<String> variable(Pod agent, String name) {
         return agent.getSpec().getContainers().stream().flatMap(container -> container.getEnv().stream())
                 .filter(variable -> variable.getName().equals(name)).findFirst().map(EnvVar::getValue);
     }

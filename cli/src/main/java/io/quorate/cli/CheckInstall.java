@@ -4,7 +4,9 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.quorate.observe.workload.GateCheck;
 import io.quorate.port.client.KubernetesApi;
+import io.quorate.version.Version;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -12,9 +14,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Checks that the operator has a leader and that admission adds the scheduling gate. {@code helm test} runs this command. */
+/**
+ * Checks that the operator has a leader, that admission adds the scheduling gate, and that the API server reaches the drain webhook.
+ * {@code helm test} runs this command.
+ */
 @Command(name = "check-install", mixinStandardHelpOptions = true, description = {
-        "Check that Quorate works: the operator has a leader, and new pods of groups get the scheduling gate."})
+        "Check that Quorate works: the operator has a leader, new pods of groups get the scheduling gate, and the API server reaches the drain webhook."})
 final class CheckInstall extends Subcommand implements Callable<Integer> {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -27,14 +32,15 @@ final class CheckInstall extends Subcommand implements Callable<Integer> {
     @Option(names = "--lease", paramLabel = "NAME", defaultValue = "quorate", description = "The name of the operator's leader election Lease. Default: ${DEFAULT-VALUE}")
     private String lease;
 
-    @Option(names = "--namespaces", split = ",", paramLabel = "NAME", defaultValue = "default", description = "Comma-separated namespaces in which to check the scheduling gate, with a dry run that creates no pod. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--namespaces", split = ",", paramLabel = "NAME", defaultValue = "default", description = "Comma-separated namespaces in which to check the scheduling gate and the drain webhook, with dry runs that change nothing. Default: ${DEFAULT-VALUE}")
     private List<String> namespaces;
 
     @Override
     public Integer call() throws InterruptedException {
         try (var client = parent.client()) {
             var out = spec.commandLine().getOut();
-            out.println("Operator " + leader(client) + " is the leader");
+            var leader = leader(client);
+            out.println("Operator " + leader + " is the leader");
             var gates = new GateCheck(new KubernetesApi(client, operator.name()), System::nanoTime);
             for (var namespace : namespaces) {
                 gates.missing(namespace, List.of()).ifPresent(why -> {
@@ -42,6 +48,13 @@ final class CheckInstall extends Subcommand implements Callable<Integer> {
                 });
                 out.println("New pods of groups in namespace " + namespace + " get the scheduling gate");
             }
+            var drains = new DrainVerifier(client, operator.name(),
+                    leader.endsWith(Version.IN_LEASE_HOLDER + Version.NUMBER));
+            var results = new LinkedHashSet<String>();
+            for (var namespace : namespaces) {
+                results.add(drains.verify(namespace));
+            }
+            results.forEach(parent.terminal()::println);
             return 0;
         }
     }

@@ -31,13 +31,15 @@ final class Explain extends Subcommand.ForGroups implements Runnable {
         try (var client = parent.client()) {
             var pod = Stream.of("pod/", "pods/", "po/").filter(name::startsWith).findFirst()
                     .map(prefix -> pod(client, name.substring(prefix.length())));
-            var group = GroupView
-                    .of(pod.map(own -> groupOf(client, own)).orElseGet(() -> namespaces.scope().group(client, name)));
+            var object = pod.map(own -> groupOf(client, own)).orElseGet(() -> namespaces.scope().group(client, name));
+            var group = GroupView.of(object);
             output.print(terminal, group, () -> {
                 var text = new ExplainText(terminal);
                 pod.ifPresent(own -> text.printPod(own, group));
                 text.print(group, Move.relocations(client, group));
             });
+            object.condition(Names.DRAIN_PROTECTED).filter(c -> c.getStatus().equals("False"))
+                    .ifPresent(c -> terminal.warn(c.getMessage()));
             parent.warnIfStale(group, operator.lease().read(client));
         }
     }

@@ -80,7 +80,9 @@ final class Simulate extends Subcommand.ForGroups implements Callable<Integer> {
                 scenarios.add(simulator.run(name, outage, namespace));
                 progress.show("Simulating: " + scenarios.size() + " of " + outages.size());
             });
-            warnings = simulator.operator().warnings();
+            warnings = Stream
+                    .concat(simulator.operator().warnings().stream(), simulator.drainWarnings(drained).stream())
+                    .toList();
         }
         var text = new ScenarioText(terminal, output.isWide());
         output.print(terminal, scenarios,

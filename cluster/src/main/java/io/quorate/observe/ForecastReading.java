@@ -2,6 +2,7 @@ package io.quorate.observe;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Node;
+import io.quorate.api.v1alpha1.Names;
 import io.quorate.api.v1alpha1.OwnerStatus;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
@@ -122,7 +123,7 @@ public final class ForecastReading {
         UnaryOperator<GroupState> answer = state -> quorums.answered(state, group, nodes);
         var state = answer.apply(observed.withNodes(seen)
                 .with(around.withTestimony(around.testimony().withUnavailableAgents(agentless))));
-        return new Baseline(state, Declarations.blocksDrain(group),
+        return new Baseline(state, Declarations.blocksDrain(group) && group.holds(Names.DRAIN_PROTECTED),
                 doubt.or(() -> unsettled(group, status)).or(() -> mismatch(state, group, status)),
                 outage -> missingDependency(group).or(() -> new OutageRisks(cluster, group, state).of(outage)), answer);
     }

@@ -17,11 +17,14 @@ import io.quorate.core.report.Report;
 import io.quorate.observe.Observation;
 import io.quorate.port.Api;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The one place that writes a status: compares, and writes once, under the version the group was read at. */
 public final class Reporter {
@@ -29,8 +32,16 @@ public final class Reporter {
     private final Api api;
     private final Clock clock;
     private final Events events;
+    private final Function<ResourceGroup, Optional<Report.Condition>> drainCondition;
 
     public Reporter(Api api, Clock clock, Events events) {
+        this(api, clock, events, _ -> Optional.empty());
+    }
+
+    /** @param drainCondition gives a group's condition {@code DrainProtected}. The planner leaves it out, as no decision depends on it */
+    public Reporter(Api api, Clock clock, Events events,
+            Function<ResourceGroup, Optional<Report.Condition>> drainCondition) {
+        this.drainCondition = drainCondition;
         this.api = api;
         this.clock = clock;
         this.events = events;
@@ -38,7 +49,7 @@ public final class Reporter {
 
     /** Returns a copy that writes the status through another API. */
     public Reporter using(Api other) {
-        return new Reporter(other, clock, events);
+        return new Reporter(other, clock, events, drainCondition);
     }
 
     /**
@@ -58,7 +69,7 @@ public final class Reporter {
     /** Whether all this has been told. */
     public boolean told(Report report, Observation seen) {
         var now = clock.instant();
-        return StatusView.of(report, seen.group(), now).equals(seen.group().getStatus())
+        return status(report, seen.group(), now).equals(seen.group().getStatus())
                 && seen.relocations().stream().allMatch(r -> report.asked().stream()
                         .filter(a -> a.relocation().equals(r.getMetadata().getName()))
                         .allMatch(a -> RelocationView.of(a.phase(), a.message(), r, now).equals(r.getStatus())));
@@ -106,7 +117,7 @@ public final class Reporter {
     boolean tell(Report report, ResourceGroup group) {
         var moves = CompletedMoves.since(group, report);
         // The summary of a move also says that the group is active again.
-        var written = write(StatusView.of(report, group, clock.instant()), group,
+        var written = write(status(report, group, clock.instant()), group,
                 moves.isEmpty() ? Set.of() : Set.of(Reason.Active));
         if (written) {
             FailoverMeter.count(report, group);
@@ -114,6 +125,11 @@ public final class Reporter {
                     CompletedMoves.reason(move), CompletedMoves.summary(move)));
         }
         return written;
+    }
+
+    private ResourceGroupStatus status(Report report, ResourceGroup group, Instant now) {
+        var conditions = Stream.concat(report.conditions().stream(), drainCondition.apply(group).stream()).toList();
+        return StatusView.of(report.withConditions(conditions), group, now);
     }
 
     private void write(ResourceGroupStatus next, ResourceGroup group) {

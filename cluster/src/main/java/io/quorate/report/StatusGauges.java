@@ -98,6 +98,7 @@ public final class StatusGauges {
         var active = group.holds("Active");
         return group.conditions().stream().filter(c -> switch (c.getType()) {
             case "Ready", "Quorate", Names.OWNERS_SELECTED -> !c.getStatus().equals("True");
+            case Names.DRAIN_PROTECTED -> Reason.DrainWebhookUnreachable.matches(c.getReason());
             case "Stalled" -> c.getStatus().equals("True");
             case "ReadyToFailOver" ->
                 active && (c.getStatus().equals("False") || Reason.PodRefused.matches(c.getReason()));

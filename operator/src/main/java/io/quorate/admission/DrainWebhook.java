@@ -2,10 +2,12 @@ package io.quorate.admission;
 
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfigurationBuilder;
 import io.quorate.port.ApiException;
+import io.quorate.port.EvictionApi;
 import io.quorate.port.ValidatingWebhookApi;
 import io.quorate.serving.CaBundleTarget;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,6 +26,9 @@ public final class DrainWebhook {
     private static final String CONFIGURATION_NAME = "quorate-drain";
     private static final Duration CA_CHECK_INTERVAL = Duration.ofMinutes(1);
     private static final int TOO_MANY_REQUESTS = 429;
+    /** Has a code that no client retries. */
+    private static final Denial CHECK_DENIAL = new Denial(HttpURLConnection.HTTP_BAD_REQUEST, "BadRequest",
+            EvictionApi.CHECK_ANSWER);
     /** The names become part of API paths, and the sender of a request is not authenticated. */
     private static final Pattern NAME = Pattern.compile("[a-z0-9][-.a-z0-9]{0,252}");
 
@@ -38,11 +43,14 @@ public final class DrainWebhook {
     record Request(String uid, String namespace, String name) {
         Request {
             Objects.requireNonNull(uid, "The field request.uid is missing");
-            if (Stream.of(namespace, name).anyMatch(text -> text == null || !NAME.matcher(text).matches())) {
+            if (!EvictionApi.CHECK_POD.equals(name)
+                    && Stream.of(namespace, name).anyMatch(text -> text == null || !NAME.matcher(text).matches())) {
                 throw new IllegalArgumentException("The fields request.namespace and request.name must name a pod");
             }
         }
     }
+
+    record Denial(int code, String reason, String message) {}
 
     /** Says why the eviction of a pod has to wait, if it has to. */
     @FunctionalInterface
@@ -57,12 +65,13 @@ public final class DrainWebhook {
 
     private static byte[] respond(InputStream body, Guard guard) throws IOException {
         var request = Review.JSON.readValue(body, EvictionReview.class).request();
-        var objection = objection(guard, request);
+        var denial = request.name().equals(EvictionApi.CHECK_POD)
+                ? Optional.of(CHECK_DENIAL)
+                : objection(guard, request).map(why -> new Denial(TOO_MANY_REQUESTS, "TooManyRequests", why));
         var review = Review.JSON.createObjectNode().put("apiVersion", "admission.k8s.io/v1").put("kind",
                 "AdmissionReview");
-        var response = review.putObject("response").put("uid", request.uid()).put("allowed", objection.isEmpty());
-        objection.ifPresent(why -> response.putObject("status").put("code", TOO_MANY_REQUESTS)
-                .put("reason", "TooManyRequests").put("message", why));
+        var response = review.putObject("response").put("uid", request.uid()).put("allowed", denial.isEmpty());
+        denial.ifPresent(status -> response.putPOJO("status", status));
         return Review.JSON.writeValueAsBytes(review);
     }
 

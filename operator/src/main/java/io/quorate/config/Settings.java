@@ -22,9 +22,11 @@ import java.util.stream.Collectors;
  * @param fenceShare how many nodes of a zone may be fenced within a minute, in percent, two at least
  * @param kubelets field managers whose word on a pod's status is a kubelet's
  * @param sharedVolumes tells which volumes keep a group from accepting self-fencing by default
+ * @param drainWebhook whether the replicas serve the drain webhook
  */
 public record Settings(String namespace, Set<String> watched, Optional<String> leaseName, Duration nodeDownAfter,
-        Duration massSilenceDelay, int fenceShare, Set<String> kubelets, SharedVolumes sharedVolumes) {
+        Duration massSilenceDelay, int fenceShare, Set<String> kubelets, SharedVolumes sharedVolumes,
+        boolean drainWebhook) {
 
     /** A kubelet renews its Lease every 10 s; two seconds more are late, not lost. */
     static final Duration SHORTEST = Duration.ofSeconds(12);
@@ -59,7 +61,8 @@ public record Settings(String namespace, Set<String> watched, Optional<String> l
         return new Settings(namespace, watched, Optional.of(lease).filter(name -> !name.isEmpty()),
                 duration(env, "QUORATE_NODE_DOWN_AFTER", "20s", SHORTEST, "12s"),
                 duration(env, "QUORATE_MASS_SILENCE_DELAY", "60s", Duration.ZERO, "0s"),
-                percent(env, "QUORATE_FENCE_SHARE", "30"), kubelets, sharedVolumes(env));
+                percent(env, "QUORATE_FENCE_SHARE", "30"), kubelets, sharedVolumes(env),
+                webhookPort(env).isPresent() && webhooks(env).contains("drain"));
     }
 
     private static SharedVolumes sharedVolumes(Map<String, String> env) {

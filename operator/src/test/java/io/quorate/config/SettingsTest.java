@@ -18,7 +18,7 @@ class SettingsTest {
     void without_variables_the_settings_are_those_of_the_chart() {
         assertThat(Settings.from(Map.of())).isEqualTo(new Settings("quorate-system", Set.of(), Optional.of("quorate"),
                 Duration.ofSeconds(20), Duration.ofMinutes(1), 30, Set.of("kubelet", "k3s", "kubelite"),
-                SharedVolumes.DEFAULT));
+                SharedVolumes.DEFAULT, false));
         assertThat(Settings.port(Map.of())).isEqualTo(8080);
         assertThat(Settings.webhookPort(Map.of())).isEmpty();
     }
@@ -37,7 +37,7 @@ class SettingsTest {
                 "QUORATE_LEASE_NAME", "", "QUORATE_NODE_DOWN_AFTER", "1m30s", "QUORATE_KUBELET_MANAGERS",
                 "kubelet,kwok", "QUORATE_MASS_SILENCE_DELAY", "0s", "QUORATE_FENCE_SHARE", "100")))
                 .isEqualTo(new Settings("ops", Set.of("shop", "web"), Optional.empty(), Duration.ofSeconds(90),
-                        Duration.ZERO, 100, Set.of("kubelet", "kwok"), SharedVolumes.DEFAULT));
+                        Duration.ZERO, 100, Set.of("kubelet", "kwok"), SharedVolumes.DEFAULT, false));
     }
 
     @ParameterizedTest

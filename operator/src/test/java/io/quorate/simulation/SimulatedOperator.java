@@ -9,10 +9,12 @@ import io.quorate.core.state.Agents;
 import io.quorate.core.state.LivenessTiming;
 import io.quorate.core.step.FailedSteps;
 import io.quorate.core.step.Step;
+import io.quorate.observe.DrainCheck;
 import io.quorate.observe.Observer;
 import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.observe.node.BrakeReading;
 import io.quorate.observe.node.FenceReading;
+import io.quorate.observe.policy.Declarations;
 import io.quorate.observe.workload.SharedVolumes;
 import io.quorate.port.ApiException;
 import io.quorate.port.cache.SharedReads;
@@ -98,7 +100,8 @@ final class SimulatedOperator {
                 DOWN_AFTER, informers::hasRelocations, informers::remediation, agents, SharedVolumes.DEFAULT);
         var actor = new Actor(connection, groupRecords, nodeRecords, World.SYSTEM, clock, agents);
         var events = new Events(connection, clock, Runnable::run);
-        var reporter = new Reporter(connection, clock, events);
+        var reporter = new Reporter(connection, clock, events,
+                group -> Optional.of(DrainCheck.REACHABLE).filter(_ -> Declarations.blocksDrain(group)));
         fences = new NodeFenceReconciler(connection, new FenceReading(connection, clock, heartbeats, DOWN_AFTER,
                 new BrakeReading(100, List::of)),
                 new FenceActor(connection, World.SYSTEM, heartbeats::overdue), events, clock, World.SYSTEM,

@@ -1,15 +1,20 @@
 package io.quorate.cli.access;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.quorate.api.v1alpha1.Names;
+import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.cli.model.GroupView;
 import io.quorate.cli.model.OperatorView;
 import io.quorate.cli.model.Scenario;
 import io.quorate.core.forecast.Forecast;
 import io.quorate.core.forecast.Outage;
 import io.quorate.core.forecast.Outcome;
+import io.quorate.observe.DrainCheck;
 import io.quorate.observe.ForecastReading;
+import io.quorate.observe.policy.Declarations;
 import io.quorate.observe.workload.SharedVolumes;
 import io.quorate.version.Version;
 import java.time.Clock;
@@ -30,6 +35,7 @@ public final class Simulator {
     private final Collection<Node> nodes;
     /** The groups that this version cannot read are not in the forecast. */
     private final List<GroupView> unreadable;
+    private final List<ResourceGroup> groups;
 
     public Simulator(KubernetesClient client, LeaderLease lease, Consumer<String> progress) {
         operator = lease.read(client);
@@ -38,7 +44,7 @@ public final class Simulator {
         }
         var reading = new ForecastReading(new ListedObjects(client, progress), lease.namespace(),
                 volumes(client, lease.namespace()), Clock.systemUTC());
-        var groups = reading.groups();
+        groups = reading.groups();
         unreadable = groups.stream().filter(group -> group.getSpec() == null).map(GroupView::of).toList();
         forecast = reading.read(Optional.of(operator.stale()).filter(why -> !why.isEmpty()),
                 done -> progress.accept("Reading groups: " + done + " of " + groups.size()));
@@ -73,6 +79,17 @@ public final class Simulator {
     public Set<String> nodeNames() {
         return Stream.concat(owners().stream(), nodes.stream().map(node -> node.getMetadata().getName()))
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns why the drain of these nodes might not wait for the groups on them, although they have {@code blockDrain}. */
+    public List<String> drainWarnings(Collection<String> drained) {
+        return groups.stream()
+                .filter(group -> group.getSpec() != null && group.getStatus() != null
+                        && drained.stream().anyMatch(node -> node.equals(group.getStatus().activeNode())))
+                .filter(group -> Declarations.blocksDrain(group) && !group.holds(Names.DRAIN_PROTECTED))
+                .map(group -> group.condition(Names.DRAIN_PROTECTED).map(Condition::getMessage)
+                        .orElse(DrainCheck.PENDING.message()))
+                .distinct().toList();
     }
 
     /** @param namespace limits the groups that are reported. All groups compete for capacity in any case */

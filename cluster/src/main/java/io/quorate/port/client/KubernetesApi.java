@@ -28,6 +28,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
+import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.api.model.storage.CSIDriver;
 import io.fabric8.kubernetes.api.model.storage.CSINode;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
@@ -45,6 +46,7 @@ import io.quorate.port.AdmissionApi;
 import io.quorate.port.AgentApi;
 import io.quorate.port.Api;
 import io.quorate.port.ApiException;
+import io.quorate.port.EvictionApi;
 import io.quorate.port.FencingApi;
 import io.quorate.port.SecretApi;
 import io.quorate.port.ValidatingWebhookApi;
@@ -61,7 +63,15 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /** A real API server. Reads carry no resourceVersion, so they are consistent. */
-public final class KubernetesApi implements Api, FencingApi, AdmissionApi, SecretApi, AgentApi, ValidatingWebhookApi {
+public final class KubernetesApi
+        implements
+            Api,
+            FencingApi,
+            AdmissionApi,
+            SecretApi,
+            AgentApi,
+            ValidatingWebhookApi,
+            EvictionApi {
 
     private static final String LEASES = "kube-node-lease";
     private static final long PAGE_SIZE = 250;
@@ -469,6 +479,12 @@ public final class KubernetesApi implements Api, FencingApi, AdmissionApi, Secre
     @Override
     public Optional<ValidatingWebhookConfiguration> validatingWebhook(String name) {
         return find(() -> client.admissionRegistration().v1().validatingWebhookConfigurations().withName(name).get());
+    }
+
+    @Override
+    public void evictDryRun(String namespace, String pod) {
+        var eviction = new EvictionBuilder().withNewMetadata().withName(pod).endMetadata().build();
+        call(() -> client.raw("/" + path(namespace, pod) + "/eviction?dryRun=All", "POST", eviction));
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.quorate.core.report.Report.Condition;
 
 /** The conditions of a group. The names are part of the API. */
 public enum ConditionType {
-    Ready, Quorate, Active, Exclusive, Suspended, Stalled, ReadyToFailOver, OwnersSelected;
+    Ready, Quorate, Active, Exclusive, Suspended, Stalled, ReadyToFailOver, OwnersSelected, DrainProtected;
 
     public Condition yes(Reason reason, String message) { return new Condition(this, Answer.TRUE, reason, message); }
 

@@ -29,6 +29,8 @@ public final class Names {
     public static final String REMEDIATED_NODE = "remediation.medik8s.io/node-name";
     /** The type of the condition that groups with {@code spec.owners} have. */
     public static final String OWNERS_SELECTED = "OwnersSelected";
+    /** The type of the condition that groups have while {@code spec.failover.blockDrain} is in effect. */
+    public static final String DRAIN_PROTECTED = "DrainProtected";
 
     /** Taints of a node of which nothing is heard. */
     public static final List<String> LOST_NODE_TAINTS = List.of("node.kubernetes.io/unreachable",

@@ -154,7 +154,8 @@ class FencingTest {
             var homes = Map.of(scene.node(1).name(), "db", second.name(), "web", third.name(), "cache");
             homes.forEach((node, g) -> scene.create(Scene.as(g, GROUP).replace("$1", node), Scene.as(g, STATEFUL_SET)));
             scene.operator(new Settings(scene.namespace(), Set.of(scene.namespace()), Optional.empty(),
-                    TestOperator.NODE_DOWN_AFTER, Duration.ZERO, 30, Set.of("kubelet", "kwok"), SharedVolumes.DEFAULT));
+                    TestOperator.NODE_DOWN_AFTER, Duration.ZERO, 30, Set.of("kubelet", "kwok"), SharedVolumes.DEFAULT,
+                    false));
             homes.forEach((node, g) -> scene.until(g + " is active", s -> s.activeNode(g).equals(node)));
 
             Stream.of(scene.node(1), second, third).forEach(KwokNode::crash);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Drains the active node while no other owner can take over. */
 @OnCluster
-@ResourceLock("the port of the webhooks")
+@ResourceLock(TestWebhook.PORT)
 class DrainProtectionTest {
     private static final String REFUSAL = "No other owner of ResourceGroup db can take over";
     private static final String EVICTION = """
@@ -26,7 +26,7 @@ class DrainProtectionTest {
 
     @Test
     void a_drain_waits_until_a_node_joins_the_pool(Scene scene) {
-        try (var _ = webhook(scene)) {
+        try (var _ = TestWebhook.forDrains(scene.plane())) {
             scene.create(POOL_GROUP, STATEFUL_SET);
             scene.operator();
             scene.awaitReason("Ready", "Active");
@@ -54,7 +54,7 @@ class DrainProtectionTest {
     @Test
     void a_group_with_nodes_is_protected_on_request_and_is_stalled_after_an_unprotected_drain(Scene scene) {
         var blocking = GROUP.replace("gracePeriod: 12s", "gracePeriod: 12s, blockDrain: true");
-        try (var _ = webhook(scene)) {
+        try (var _ = TestWebhook.forDrains(scene.plane())) {
             scene.active(STATEFUL_SET);
             scene.kubectl("cordon", "$1", "$2", "$3");
             scene.create(blocking);
@@ -86,12 +86,5 @@ class DrainProtectionTest {
     private static String[] dryRun(Scene scene) {
         return new String[]{"create", "--raw", "/api/v1/namespaces/$0/pods/db-0/eviction?dryRun=All", "-f",
                 scene.file(EVICTION)};
-    }
-
-    /** Returns null, which try-with-resources accepts, if the cluster serves the webhooks already. */
-    private static TestWebhook webhook(Scene scene) {
-        return Installation.webhookPort(scene.plane()).isPresent()
-                ? null
-                : new TestWebhook(scene.plane(), Installation.drainWebhookPort(scene.plane()));
     }
 }

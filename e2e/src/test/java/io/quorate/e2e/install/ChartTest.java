@@ -99,6 +99,8 @@ class ChartTest {
                 "default");
         assertThat(roles).allSatisfy(r -> assertThat(r.getRules()).isEqualTo(roles.getFirst().getRules()));
         assertThat(resources(roles.getFirst().getRules())).contains("pods", "configmaps", "resourcegroups", "events");
+        assertThat(all(made, Role.class, "quorate-drain-check")).hasSameSizeAs(roles);
+        assertThat(all(made, ClusterRole.class, "quorate-drain-check")).isEmpty();
         assertThat(resources(one(made, ClusterRole.class, "quorate-operator").getRules())).contains("nodes",
                 "nodefences", "fencingmethods").doesNotContain("pods", "configmaps", "resourcegroups", "events");
         assertThat(OF_PODS).allSatisfy(

@@ -14,6 +14,7 @@ import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.OnCluster;
 import io.quorate.e2e.fixture.OperatorSetup;
 import io.quorate.e2e.fixture.Scene;
+import io.quorate.e2e.fixture.TestWebhook;
 import io.quorate.e2e.process.ChildProcess;
 import io.quorate.e2e.process.Command;
 import io.quorate.e2e.realnode.OperatorImage;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,16 +47,18 @@ class PackageTest {
     }
 
     @Test
+    @ResourceLock(TestWebhook.PORT)
     void the_image_runs_a_group_and_passes_check_install(Scene scene) throws IOException {
         scene.create(OperatorSetup.LEADER_ELECTION_RBAC, GROUP, STATEFUL_SET);
         var log = scene.plane().log("image-" + scene.namespace());
         var operator = ChildProcess.start("image", imageCommand(scene), Map.of(), log);
-        try {
+        try (var _ = TestWebhook.forDrains(scene.plane())) {
             scene.awaitActive(1);
 
             assertThat(Command.run(imageCommand(scene, "check-install", "--operator-namespace=" + scene.namespace(),
                     "--namespaces=" + scene.namespace()), Map.of())).contains(" is the leader\n",
-                            "New pods of groups in namespace " + scene.namespace() + " get the scheduling gate");
+                            "New pods of groups in namespace " + scene.namespace() + " get the scheduling gate",
+                            "The API server reaches the drain webhook");
             assertThat(log).content().doesNotContainIgnoringCase("[warning]", "[error]", "WARNING:");
         } finally {
             operator.stop(Duration.ofSeconds(5));

@@ -45,7 +45,7 @@ class RightsTest {
 
     private static final Set<String> PEOPLES = Set.of("quorate-attester", "quorate-relocator", "quorate-viewer",
             "quorate-simulator");
-    private static final String RESOURCES = GROUP + """
+    private static final String RESOURCES = GROUP.replace("12s}", "12s, blockDrain: true}") + """
               resources:
               - name: db
               - {name: service, after: [db], ref: {apiVersion: v1, kind: Service, name: db}}
@@ -131,7 +131,8 @@ class RightsTest {
                         .replace("$0", Cluster.INSTALLED));
         var tooLarge = TEMPLATE.replace("image: none", "image: none, resources: {requests: {cpu: 100000}}");
         scene.createIn(Cluster.INSTALLED, TEMPLATE.formatted("$1", "$2"), tooLarge.formatted("$2", "$3"));
-        var operator = scene.operator(TestOperator.installed(scene.namespace(), Optional.of("rights")),
+        var operator = scene.operator(
+                TestOperator.withDrainWebhook(TestOperator.installed(scene.namespace(), Optional.of("rights"))),
                 Clock.systemUTC());
         scene.until("all runs at home, and is known to",
                 s -> runs(s, 1) && s.condition("Ready").orElseThrow().getStatus().equals("True"));

@@ -18,7 +18,7 @@ final class WrongClock {
     /** Takes the operator's namespace, the one that it looks after, and by how many seconds it is ahead. */
     public static void main(String[] args) throws InterruptedException {
         var settings = new Settings(args[0], Set.of(args[1]), Optional.of("quorate"), Soak.DOWN_AFTER, Soak.DELAY, 30,
-                Set.of("kubelet", "kwok"), SharedVolumes.DEFAULT);
+                Set.of("kubelet", "kwok"), SharedVolumes.DEFAULT, false);
         var clock = Clock.offset(Clock.systemUTC(), Duration.ofSeconds(Long.parseLong(args[2])));
         try (var client = Connection.to(Config.autoConfigure(null)).build();
                 var operator = new QuorateOperator(client, settings, clock, Optional.empty())) {
