@@ -2029,6 +2029,26 @@ spec:
     - {scopeName: PriorityClass, operator: In, values: ["system-cluster-critical","system-node-critical"]}
 
 ---
+# Source: quorate/templates/disruption-budget.yaml
+# Keeps drains of several nodes from evicting all replicas at once. Without a replica, no group moves and no drain waits.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: quorate
+  namespace: quorate-system
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: quorate-0.3.0
+spec:
+  minAvailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow # a replica that is not ready never holds up a drain
+  selector:
+    matchLabels: {app.kubernetes.io/name: quorate, app.kubernetes.io/component: operator}
+
+---
 # Source: quorate/templates/agent.yaml
 # This account has no permissions. The agents get everything that they need from the operator.
 apiVersion: v1

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.api.model.rbac.Role;
@@ -83,6 +84,17 @@ class ChartTest {
         assertThat(all(made, Role.class, "quorate-operator")).isEmpty();
         assertThat(OF_PODS).allSatisfy(p -> assertThat(selected(made, p)).isEmpty());
         assertThat(OF_RECORDS).allSatisfy(p -> assertThat(selected(made, p)).isEmpty());
+    }
+
+    @Test
+    void a_disruption_budget_keeps_one_replica_unless_there_is_only_one(ControlPlane plane) throws IOException {
+        var made = HelmChart.dryRun(plane);
+
+        var budget = one(made, PodDisruptionBudget.class, "quorate").getSpec();
+        assertThat(budget.getMinAvailable().getIntVal()).isOne();
+        assertThat(budget.getSelector()).isEqualTo(one(made, Deployment.class, "quorate").getSpec().getSelector());
+        assertThat(HelmChart.template(plane, "--set", "operator.replicas=1"))
+                .doesNotContain("kind: PodDisruptionBudget");
     }
 
     @Test
