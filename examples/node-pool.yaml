@@ -21,12 +21,13 @@ spec:
         app: orders
         quorate.io/group: orders
     spec:
+      nodeSelector: {pool: db} # tells an autoscaler in which pool to launch the successor of this pod's node
       containers:
       - name: app
         image: registry.example.com/orders:1
 ---
 # Keeps the pool at three nodes. To an autoscaler a standby looks empty, and a gated pod causes no scale-up. One such Deployment is
-# enough for all groups of the pool. If the pool has taints, tolerate them here too.
+# enough for all groups of the pool whose disks are in its zone. If the pool has taints, tolerate them here too.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -39,7 +40,8 @@ spec:
     metadata:
       labels: {app: pool-placeholder}
     spec:
-      nodeSelector: {pool: db}
+      # Name the zone of the group's disk, so that the standbys stay where it can be attached. Omit the zone if the storage has none.
+      nodeSelector: {pool: db, topology.kubernetes.io/zone: zone-a}
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:

@@ -41,8 +41,25 @@ class KarpenterTest {
                 spec:
                   requirements: [{key: kubernetes.io/os, operator: In, values: [linux]}]
                   nodeClassRef: {group: karpenter.kwok.sh, kind: KWOKNodeClass, name: default}
-              disruption: {consolidationPolicy: WhenEmptyOrUnderutilized, consolidateAfter: 0s, budgets: [{nodes: "100%%"}]}
+                  terminationGracePeriod: 1h
+              disruption: {consolidationPolicy: WhenEmpty, consolidateAfter: 0s, budgets: [{nodes: "100%%"}]}
             """;
+    /** Karpenter prefers this pool for every pod that does not select the other. */
+    private static final String GENERAL_POOL = """
+            apiVersion: karpenter.sh/v1
+            kind: NodePool
+            metadata: {name: general}
+            spec:
+              weight: 100
+              template:
+                metadata: {labels: {pool: general}}
+                spec:
+                  requirements: [{key: kubernetes.io/os, operator: In, values: [linux]}]
+                  nodeClassRef: {group: karpenter.kwok.sh, kind: KWOKNodeClass, name: default}
+            """;
+    private static final String ZONE_LABEL = "topology.kubernetes.io/zone";
+    /** One of the provider's four zones. */
+    private static final String ZONE = "test-zone-b";
 
     private final Map<String, KwokNode> machines = new HashMap<>();
 
@@ -50,7 +67,10 @@ class KarpenterTest {
     void the_example_gets_its_nodes_and_follows_them_when_they_drift(Scene scene) throws IOException {
         var karpenter = start(scene, Path.of(System.getProperty("karpenter")));
         try (var _ = new TestWebhook(scene.plane(), Installation.drainWebhookPort(scene.plane()))) {
-            scene.create(Files.readString(Path.of("../examples/node-pool.yaml")).replace("orders", "db"));
+            scene.create(GENERAL_POOL, PinnedVolume.manifests(ZONE_LABEL, ZONE),
+                    Files.readString(Path.of("../examples/node-pool.yaml")).replace("orders", "db")
+                            .replace("zone-a", ZONE)
+                            .replace("/db:1\n", "/db:1\n" + PinnedVolume.IN_POD_TEMPLATE));
             scene.operator();
             for (var generation = 1; generation <= 3; generation++) {
                 scene.create(POOL.formatted(generation));
@@ -67,6 +87,10 @@ class KarpenterTest {
             scene.until("the pool has three nodes", s -> runMachines(s) && machines.size() == 3);
 
             assertThat(scene.owners()).containsExactlyInAnyOrderElementsOf(machines.keySet());
+            assertThat(scene.pod().getSpec().getVolumes()).anyMatch(v -> v.getPersistentVolumeClaim() != null);
+            assertThat(scene.client().nodes().withLabel("karpenter.sh/nodepool").list().getItems())
+                    .allSatisfy(n -> assertThat(n.getMetadata().getLabels()).containsEntry("pool", "db")
+                            .containsEntry(ZONE_LABEL, ZONE));
             assertThat(scene.events()).filteredOn(e -> e.getInvolvedObject().getKind().equals("ResourceGroup"))
                     .extracting(Event::getReason)
                     .contains("Moved").doesNotContain("VotesMissing", "FailedOver", "Evicted", "NoEligibleOwner");

@@ -187,6 +187,7 @@ class ExamplesTest {
         var text = Files.readString(EXAMPLES.resolve(file));
         // The quick start names the workers of a kind cluster.
         text = text.replace("[kind-worker, kind-worker2, kind-worker3]", "[worker-1, worker-2, worker-3]");
+        text = text.replace(", topology.kubernetes.io/zone: zone-a}", "}");
         text = text.replace("{pool: db}", "{pool: " + scene.namespace() + "}");
         for (int i = 1; i <= 3; i++) {
             text = text.replaceAll("(?<!-)worker-" + i, scene.node(i).name());
