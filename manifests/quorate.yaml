@@ -1121,6 +1121,55 @@ spec:
                     - Never
                     - NextInOrder
                     type: string
+                  unhealthyConditions:
+                    description: Node conditions, as node-problem-detector sets them,
+                      that make an owner ineligible. The group moves off such a node
+                      if a healthy owner can take over, and starts on one only if
+                      no healthy owner can. At most 16.
+                    items:
+                      properties:
+                        duration:
+                          default: 30s
+                          description: 'How long the condition must have had that
+                            status, by its lastTransitionTime, before the group leaves
+                            the node: 0s to 24h.'
+                          maxLength: 16
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'spec.failover.unhealthyConditions[].duration:
+                              must be a duration from 0s to 24h, such as 20s or 1m30s'
+                            rule: self.matches(r'^([0-9]+([.][0-9]+)?(h|m|s|ms))+$')
+                              && duration(self) >= duration('0s') && duration(self)
+                              <= duration('24h')
+                        status:
+                          default: "True"
+                          description: 'The status that means that the node is unhealthy:
+                            True, False or Unknown.'
+                          enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                          type: string
+                        type:
+                          description: The type of the condition, such as KernelDeadlock
+                            or ReadonlyFilesystem.
+                          maxLength: 316
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be the type of a condition as kubectl describe
+                              node shows it, such as KernelDeadlock
+                            rule: self.matches(r'^([a-z0-9][-.a-z0-9]*/)?[A-Za-z0-9][-._A-Za-z0-9]*$')
+                      required:
+                      - type
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'spec.failover.unhealthyConditions: must not list
+                          Ready, which spec.failover.gracePeriod covers; remove the
+                          entry'
+                        rule: self.type != 'Ready'
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
                 type: object
               fencing:
                 default:
@@ -1634,13 +1683,28 @@ spec:
                 description: The node on which the group holds its claim. Unset if
                   it holds none.
                 type: string
+              advice:
+                description: What you can do for the group, the most urgent first.
+                  If the group is stalled, the first entry is for that.
+                items:
+                  properties:
+                    command:
+                      description: A shell command that does it, or that shows what
+                        you need for it.
+                      type: string
+                    text:
+                      description: What to do, with any precondition.
+                      type: string
+                  type: object
+                type: array
               conditions:
                 description: 'Ready: the summary. Quorate: enough owners are online.
                   Active: the instance is ready. Exclusive: no other instance can
                   be running. Suspended: the group is stopped for lack of quorum.
                   Stalled: the group needs manual intervention. ReadyToFailOver: the
                   group would survive the loss of any one owner. OwnersSelected, with
-                  spec.owners: no owner is missing or waits to be replaced.'
+                  spec.owners: no owner is missing or waits to be replaced. DrainProtected,
+                  with blockDrain: the API server reaches the drain webhook.'
                 items:
                   properties:
                     lastTransitionTime:
@@ -2154,7 +2218,7 @@ rules:
   verbs: [get, patch]
 - apiGroups: [storage.k8s.io]
   resources: [volumeattachments]
-  verbs: [get, delete]
+  verbs: [delete]
 - apiGroups: [""]
   resources: [nodes/status] # the policy quorate-operator-nodes limits this
   verbs: [patch]
@@ -2178,6 +2242,15 @@ rules:
 - apiGroups: [""]
   resources: [persistentvolumes] # to find out which nodes can reach a group's volumes
   verbs: [get]
+- apiGroups: [storage.k8s.io]
+  resources: [csinodes] # to find out which nodes have the drivers of those volumes
+  verbs: [get, list, watch]
+- apiGroups: [storage.k8s.io]
+  resources: [storageclasses, volumeattachments] # to check before a move that the next pod can get its volumes
+  verbs: [get]
+- apiGroups: [resource.k8s.io]
+  resources: [deviceclasses] # to recognize the extended resources that only the scheduler can count
+  verbs: [list]
 - apiGroups: [quorate.io]
   resources: [nodefences]
   verbs: [get, list, watch, create, delete]
@@ -2233,7 +2306,13 @@ rules:
   resources: [cronjobs] # to find a CronJob that has not created a Job yet
   verbs: [list]
 - apiGroups: [""]
-  resources: [services, persistentvolumeclaims] # objects that a group references; for other kinds, see quorate-watched
+  resources: [persistentvolumeclaims]
+  verbs: [get, list, watch]
+- apiGroups: [""]
+  resources: [services] # objects that a group references; for other kinds, see quorate-watched
+  verbs: [get]
+- apiGroups: [resource.k8s.io]
+  resources: [resourceclaims, resourceclaimtemplates] # to check before a move that they exist
   verbs: [get]
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
@@ -2362,7 +2441,10 @@ rules:
   resources: [endpointslices]
   verbs: [list]
 - apiGroups: [storage.k8s.io]
-  resources: [volumeattachments]
+  resources: [volumeattachments, csinodes]
+  verbs: [list]
+- apiGroups: [resource.k8s.io]
+  resources: [deviceclasses]
   verbs: [list]
 - apiGroups: [coordination.k8s.io]
   resources: [leases]

@@ -366,12 +366,12 @@ spec:
                               && duration(self) >= duration('0s') && duration(self)
                               <= duration('24h')
                         status:
-                          default: True
+                          default: "True"
                           description: 'The status that means that the node is unhealthy:
                             True, False or Unknown.'
                           enum:
-                          - True
-                          - False
+                          - "True"
+                          - "False"
                           - Unknown
                           type: string
                         type:
@@ -927,7 +927,8 @@ spec:
                   be running. Suspended: the group is stopped for lack of quorum.
                   Stalled: the group needs manual intervention. ReadyToFailOver: the
                   group would survive the loss of any one owner. OwnersSelected, with
-                  spec.owners: no owner is missing or waits to be replaced.'
+                  spec.owners: no owner is missing or waits to be replaced. DrainProtected,
+                  with blockDrain: the API server reaches the drain webhook.'
                 items:
                   properties:
                     lastTransitionTime:

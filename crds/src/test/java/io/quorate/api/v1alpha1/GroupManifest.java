@@ -189,7 +189,7 @@ final class GroupManifest {
                 "The observed state of the group. The operator derives it from the group's record, which is the source of truth.");
         status.getProperties().get("conditions")
                 .setDescription(
-                        "Ready: the summary. Quorate: enough owners are online. Active: the instance is ready. Exclusive: no other instance can be running. Suspended: the group is stopped for lack of quorum. Stalled: the group needs manual intervention. ReadyToFailOver: the group would survive the loss of any one owner. OwnersSelected, with spec.owners: no owner is missing or waits to be replaced.");
+                        "Ready: the summary. Quorate: enough owners are online. Active: the instance is ready. Exclusive: no other instance can be running. Suspended: the group is stopped for lack of quorum. Stalled: the group needs manual intervention. ReadyToFailOver: the group would survive the loss of any one owner. OwnersSelected, with spec.owners: no owner is missing or waits to be replaced. DrainProtected, with blockDrain: the API server reaches the drain webhook.");
         Field.keyed(status.getProperties().get("owners"), "node");
         Field.keyed(status.getProperties().get("resources"), "name");
         Field.conditions(status);

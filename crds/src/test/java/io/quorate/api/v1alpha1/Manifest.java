@@ -32,7 +32,7 @@ final class Manifest {
 
     private static final Pattern LIMIT = Pattern.compile("(?m)^( +(?:min|max)imum: )(\\S+)$");
     private static final Pattern NO_TEXT = Pattern
-            .compile("(?m)^( +(?:status|lastTransitionTime): )(True|[0-9]{4}-\\S+)$");
+            .compile("(?m)^( +(?:status:|lastTransitionTime:|default:|-) )(True|False|[0-9]{4}-\\S+)$");
 
     /** In the order in which people read them. */
     private static final List<String> COLUMNS = List.of("Group", "To", "Away From", "Until", "Moved", "State", "Order",
