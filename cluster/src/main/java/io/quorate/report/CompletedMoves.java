@@ -3,10 +3,11 @@ package io.quorate.report;
 import io.quorate.api.v1alpha1.HistoryEntry;
 import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.ResourceGroupStatus;
+import io.quorate.core.record.ClaimMessages;
 import io.quorate.core.record.Decision;
 import io.quorate.core.record.Evidence;
 import io.quorate.core.report.Report;
-import io.quorate.core.record.ClaimMessages;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,15 +43,25 @@ final class CompletedMoves {
         return move.action() == Decision.Action.Failover ? "FailedOver" : "Moved";
     }
 
-    static String summary(Decision move) {
+    /** @param history the group's decisions, the latest first */
+    static String summary(Decision move, List<Decision> history) {
         var verb = move.action() == Decision.Action.Failover ? "Failed over" : "Moved";
         var route = move.from().equals(move.to())
                 ? "Restarted on " + move.to()
                 : verb + " from " + move.from() + " to " + move.to();
         return route + (move.missedBeginning() ? " in at least " : " in ") + move.recovery().orElseThrow().toSeconds()
                 + "s" + ClaimMessages.cause(move) + ". "
-                + proof(move)
-                + "The epoch is now " + move.epoch() + ".";
+                + earlierAttempts(move, history) + proof(move) + "The epoch is now " + move.epoch() + ".";
+    }
+
+    /** The last move of an outage can be fast although the group went from one failed start to the next for minutes. */
+    private static String earlierAttempts(Decision move, List<Decision> history) {
+        return history.stream().filter(d -> d.epoch() < move.epoch()).takeWhile(d -> d.times().ready().isEmpty())
+                .reduce((_, earlier) -> earlier)
+                .map(first -> first.times().heard().or(first.times()::released).orElse(first.time()))
+                .map(since -> "Earlier starts did not succeed, so the group was down for "
+                        + Duration.between(since, move.times().ready().orElseThrow()).toSeconds() + "s in all. ")
+                .orElse("");
     }
 
     /** Empty if nothing had to be stopped, or if another version recorded an unknown kind of evidence. */

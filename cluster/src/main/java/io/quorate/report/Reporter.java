@@ -122,7 +122,7 @@ public final class Reporter {
         if (written) {
             FailoverMeter.count(report, group);
             moves.forEach(move -> events.tell(group, move.action() == Decision.Action.Failover,
-                    CompletedMoves.reason(move), CompletedMoves.summary(move)));
+                    CompletedMoves.reason(move), CompletedMoves.summary(move, report.history())));
         }
         return written;
     }

@@ -135,7 +135,8 @@ class MetersTest {
                 Optional.of(Instant.ofEpochSecond(6)));
 
         assertThat(CompletedMoves
-                .summary(new Decision(2, Instant.EPOCH, Decision.Action.Failover, "w1", "w2", "NodeSilent", "", times)))
+                .summary(new Decision(2, Instant.EPOCH, Decision.Action.Failover, "w1", "w2", "NodeSilent", "", times),
+                        List.of()))
                 .startsWith("Failed over from w1 to w2 in at least 6s");
     }
 
@@ -145,6 +146,17 @@ class MetersTest {
                 .returns("FailedOver", CompletedMoves::reason)
                 .returns(
                         "Failed over from w1 to w2 in 40s because w1 stopped responding. A FencingMethod powered off w1. The epoch is now 2.",
-                        CompletedMoves::summary);
+                        move -> CompletedMoves.summary(move, List.of(move)));
+    }
+
+    @Test
+    void the_summary_counts_from_the_first_of_several_attempts() {
+        var times = new Decision.Times(Optional.empty(), Optional.of(LOST.plusSeconds(299)), Optional.empty(),
+                Optional.of(LOST.plusSeconds(300)));
+        var last = new Decision(4, LOST.plusSeconds(299), Decision.Action.Failover, "w2", "w3", "Unschedulable", "",
+                times);
+
+        assertThat(CompletedMoves.summary(last, List.of(last, failover(3, false), failover(2, true))))
+                .contains(" in 1s", "the group was down for 300s in all");
     }
 }
