@@ -15,12 +15,15 @@ import io.quorate.core.report.Report;
 import io.quorate.core.state.Agents;
 import io.quorate.core.state.GroupState;
 import io.quorate.core.state.Heartbeat;
+import io.quorate.core.state.NextPods;
 import io.quorate.core.state.ObservedNode;
+import io.quorate.observe.capacity.ClaimUser;
 import io.quorate.observe.heartbeat.Heartbeats;
 import io.quorate.observe.node.ControlPlaneNodes;
 import io.quorate.observe.node.Nodes;
 import io.quorate.observe.policy.Declarations;
 import io.quorate.observe.policy.QuorumTable;
+import io.quorate.observe.preflight.Preflight;
 import io.quorate.observe.workload.SharedVolumes;
 import io.quorate.port.cache.ReconcileCache;
 import io.quorate.port.cache.SharedReads;
@@ -97,8 +100,9 @@ public final class ForecastReading {
             var optional = new OptionalReads(true);
             observer.observe(reads.api(new ReconcileCache(() -> 0)), group.getMetadata().getNamespace(),
                     group.getMetadata().getName(), optional)
-                    .ifPresent(seen -> baselines.add(baseline(group, seen.state(), doubt.or(() -> optional.error()
-                            .map(e -> "An object that it refers to cannot be read: " + e.getMessage())))));
+                    .ifPresent(seen -> baselines.add(baseline(group, withPreflight(group, seen.state(), optional),
+                            doubt.or(() -> optional.error()
+                                    .map(e -> "An object that it refers to cannot be read: " + e.getMessage())))));
             progress.accept(baselines.size());
         }
         var controlPlane = nodes().stream().filter(ControlPlaneNodes::isMember).toList();
@@ -125,13 +129,21 @@ public final class ForecastReading {
                 .with(around.withTestimony(around.testimony().withUnavailableAgents(agentless))));
         return new Baseline(state, Declarations.blocksDrain(group) && group.holds(Names.DRAIN_PROTECTED),
                 doubt.or(() -> unsettled(group, status)).or(() -> mismatch(state, group, status)),
-                outage -> missingDependency(group).or(() -> new OutageRisks(cluster, group, state).of(outage)), answer);
+                new OutageRisks(cluster, group, state)::of, answer);
     }
 
-    /** Of the objects that a pod refers to, the snapshot has only the claims and volumes. */
-    private static Optional<String> missingDependency(ResourceGroup group) {
-        return group.condition("ReadyToFailOver").filter(c -> Reason.DependencyMissing.matches(c.getReason()))
-                .map(Condition::getMessage);
+    /** Of the objects that a pod refers to, the snapshot has only the claims and volumes. The status reports on the others. */
+    private GroupState withPreflight(ResourceGroup group, GroupState state, OptionalReads optional) {
+        var declared = state.declared();
+        var pods = cluster.pods(declared.namespace(), declared.name()).stream()
+                .filter(pod -> pod.getSpec().getNodeName() != null && !pod.isMarkedForDeletion()).toList();
+        var found = optional.orElse(() -> new Preflight(cluster, declared.kubectl()).check(pods,
+                node -> ClaimUser.of(cluster.podsBound(node))), List::<NextPods.Risk>of);
+        var reported = group.condition("ReadyToFailOver").filter(c -> Reason.DependencyMissing.matches(c.getReason()))
+                .map(c -> new NextPods.Risk(Reason.DependencyMissing, c.getMessage()));
+        var around = state.surroundings();
+        return state.with(around
+                .withNextPods(around.nextPods().withRisks(Stream.concat(reported.stream(), found.stream()).toList())));
     }
 
     private static ObservedNode asReported(ObservedNode node, OwnerStatus owner, Duration grace) {

@@ -147,6 +147,12 @@ final class Impact {
 
     boolean needsPerson() { return !isInDoubt() && outlook().needsPerson(); }
 
+    /** Returns what the preflight check has found against the next pod. */
+    Optional<String> startObstacle() {
+        return Lists.find(hit.state().surroundings().nextPods().risks(), NextPods.Risk::preventsMoves)
+                .map(NextPods.Risk::message);
+    }
+
     /** Returns why the group might not start on a node that is eligible. */
     Optional<String> risk() {
         return baseline.doubt().or(() -> baseline.risk().apply(outage)).or(

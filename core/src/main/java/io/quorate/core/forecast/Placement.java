@@ -56,8 +56,8 @@ final class Placement {
                 .forEach(group -> decide(options(group).isEmpty()
                         ? nowhere(group)
                         : group.outcome(Result.NeedsPerson, options(group),
-                                "Nothing can prove the stop, so an administrator has to confirm that "
-                                        + group.from() + " is off.")));
+                                Sentences.join("Nothing can prove the stop, so an administrator has to confirm that "
+                                        + group.from() + " is off.", group.startObstacle().orElse("")))));
         for (var certain = certainOutcomes(); !certain.isEmpty(); certain = certainOutcomes()) {
             certain.forEach(this::decide);
         }
