@@ -108,7 +108,7 @@ final class GroupPodReader {
         return !seen.held() && !seen.deleted() && seen.epoch().isEmpty() && leftovers.hasEnded(api, pod, seen);
     }
 
-    /** Only for pods with the agent's volume, because the operator may read VolumeAttachments only if agents are installed. */
+    /** Only for pods with the agent's volume, whose attachments the operator deletes after a failover. */
     private static ObservedPod withBlockingAttachment(ApiReader api, Pod pod, ObservedPod observed,
             GroupRecord record) {
         var awaitsVolumes = observed.node().isPresent() && observed.phase() == ObservedPod.Phase.PENDING

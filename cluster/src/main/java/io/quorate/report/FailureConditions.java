@@ -18,7 +18,8 @@ public final class FailureConditions {
             "Exempt the operator from the policy or webhook that the message names, or restore its role",
             "kubectl get validatingadmissionpolicybindings,validatingwebhookconfigurations");
     static final Remedy RESTORE_ACCESS = new Remedy(
-            "Fix the error that the message quotes; helm upgrade restores the operator's roles. Then check the installation",
+            "Fix the error that the message quotes; helm upgrade restores the operator's roles, with --force-conflicts in Helm 4."
+                    + " Then check the installation",
             "kubectl quorate check-install");
 
     private FailureConditions() {}

@@ -18,5 +18,5 @@ votes:
 not done:
   - "Start: RecordUnreadable — The group's record is inconsistent (claim: a claim cannot be held under epoch 0). Nothing is started or stopped. Restore the record as it was. Or, once all pods of the group have stopped, remove the record's finalizer and delete the record."
 advice:
-  - Restore the record that the message names — kubectl get configmaps -A -l quorate.io/record
+  - "Restore the record that the message names, as a user in the chart value admission.exemptUsers — kubectl get configmaps -A -l quorate.io/record"
 look again: 15s

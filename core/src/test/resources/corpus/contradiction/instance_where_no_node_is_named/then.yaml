@@ -21,5 +21,5 @@ not done:
   - "Start: EvidenceMissing — There is no proof yet that db-0 stopped."
   - "Start of main: Waiting — The next pod waits for proof that db-0 stopped."
 advice:
-  - "Only after you have verified that db-0 runs on no machine, remove its entry from the group's record — kubectl -n shop edit configmap quorate-group-orders-db"
+  - "Only after you have verified that db-0 runs on no machine, remove its entry from the group's record, as a user in the chart value admission.exemptUsers — kubectl -n shop edit configmap quorate-group-orders-db"
 look again: 15s

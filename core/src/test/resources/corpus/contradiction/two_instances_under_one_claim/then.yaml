@@ -10,7 +10,7 @@ conditions:
   Exclusive: FALSE EvidenceMissing — db-a may still be running on n202 (online). db-b may still be running on n202 (online).
   Suspended: FALSE Quorate
   Stalled: "TRUE Contradiction — Several instances may be running, and Quorate cannot tell which one is right: db-a on n202, db-b on n202. Stop all but one with `kubectl -n shop delete pod NAME`."
-  ReadyToFailOver: "FALSE SeveralPods — If n202 failed, the group could not start elsewhere. db-a, db-b are waiting at the scheduling gate, but only one pod may start. Scale the workload down to one replica."
+  ReadyToFailOver: "FALSE SeveralPods — If n202 failed, the group could not start elsewhere. db-a, db-b are waiting at the scheduling gate, but only one pod may start. Make the workload remove the others."
 votes:
   n202: "counted, ACTIVE Claimed"
   n208: "counted, READY Eligible"
@@ -22,5 +22,4 @@ not done:
   - "Start: Contradiction — Several instances may be running, and Quorate cannot tell which one is right."
 advice:
   - "Stop each instance but the right one, with its name in place of NAME — kubectl -n shop delete pod NAME"
-  - Scale the workload down to one replica — kubectl -n shop edit Deployment db
 look again: 15s

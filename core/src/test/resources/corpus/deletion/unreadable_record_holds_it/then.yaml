@@ -17,5 +17,5 @@ votes:
 not done:
   - "Start: RecordUnreadable — schema 2, this operator knows 1"
 advice:
-  - Restore the record that the message names — kubectl get configmaps -A -l quorate.io/record
+  - "Restore the record that the message names, as a user in the chart value admission.exemptUsers — kubectl get configmaps -A -l quorate.io/record"
 look again: 15s

@@ -18,6 +18,6 @@ votes:
 in doubt:
   - "db-0 on n202, settled by StopProof, OutOfService"
 advice:
-  - "Only after you have verified that db-0 runs on no machine, remove its entry from the group's record — kubectl -n shop edit configmap quorate-group-orders-db"
+  - "Only after you have verified that db-0 runs on no machine, remove its entry from the group's record, as a user in the chart value admission.exemptUsers — kubectl -n shop edit configmap quorate-group-orders-db"
   - Check which nodes can be fenced — kubectl get fencingmethods -o wide
 look again: 15s

@@ -6,6 +6,7 @@ import io.quorate.core.reason.Remedy;
 import io.quorate.core.record.Lists;
 import io.quorate.core.record.Workload;
 import io.quorate.core.spec.Declaration;
+import io.quorate.core.spec.Resource;
 import io.quorate.core.step.Refusal;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -65,11 +66,12 @@ public final class Advice {
             case Contradiction, WaitsForGroup -> List.of(kubectl.editGroup("Correct spec.constraints"));
             case OwnersPending -> List.of(kubectl.editGroup("Correct spec.nodes, or bring its nodes online"));
             case UnknownResource -> List.of(kubectl.editGroup("Add the pod's resource to spec.resources"));
-            case RecordUnreadable -> List.of(new Remedy("Restore the record that the message names",
+            case RecordUnreadable -> List.of(new Remedy(
+                    "Restore the record that the message names, as a user in the chart value admission.exemptUsers",
                     "kubectl get configmaps -A -l quorate.io/record"));
-            case InvalidWorkload ->
-                workloads(s, "Make the change that the message asks for, at its source if Helm or GitOps manages it");
-            case SeveralPods -> workloads(s, "Scale the workload down to one replica");
+            case InvalidWorkload -> invalidWorkloads(s);
+
+            case SeveralPods -> surplusPods(s);
             case PodRefused -> List.of(new Remedy("Correct the pod template, or the rule or quota that rejects it",
                     kubectl.run("events --types=Warning")));
             case NoFencing ->
@@ -78,20 +80,30 @@ public final class Advice {
         };
     }
 
-    /** Suggests editing those of the group's workloads that are known by name. */
-    private static List<Remedy> workloads(Situation s, String text) {
-        var kubectl = s.declared().kubectl();
+    /** A workload that asks for several replicas is invalid, so these have leftovers that their controllers do not remove. */
+    private static List<Remedy> surplusPods(Situation s) {
+        return s.declared().workloads().stream().map(Resource::name)
+                .filter(name -> Lists.filter(s.candidates(), pod -> pod.resource().equals(name)).size() > 1)
+                .map(name -> edit(s, s.state().workload(name),
+                        "Make the workload remove its surplus pods, for example by resuming a paused rollout"))
+                .toList();
+    }
+
+    private static List<Remedy> invalidWorkloads(Situation s) {
         var all = s.declared().workloads().stream().map(resource -> s.state().workload(resource.name())).toList();
         var invalid = Lists.filter(all, workload -> workload instanceof Workload.Invalid);
-        return (invalid.isEmpty() ? all : invalid).stream()
-                .map(workload -> switch (workload) {
-                    case Workload.Valid valid -> Optional.of(valid);
-                    case Workload.Invalid wrong -> wrong.object();
-                    default -> Optional.<Workload.Valid>empty();
-                })
-                .map(named -> new Remedy(text,
-                        kubectl.run(named.map(w -> "edit " + w.kind() + " " + w.name())
-                                .orElse("get statefulsets,deployments,jobs,pods"))))
-                .toList();
+        return (invalid.isEmpty() ? all : invalid).stream().map(workload -> edit(s, workload,
+                "Make the change that the message asks for, at its source if Helm or GitOps manages it")).toList();
+    }
+
+    /** Suggests editing the workload if it is known by name. */
+    private static Remedy edit(Situation s, Workload workload, String text) {
+        var named = switch (workload) {
+            case Workload.Valid valid -> Optional.of(valid);
+            case Workload.Invalid wrong -> wrong.object();
+            default -> Optional.<Workload.Valid>empty();
+        };
+        return new Remedy(text, s.declared().kubectl().run(
+                named.map(w -> "edit " + w.kind() + " " + w.name()).orElse("get statefulsets,deployments,jobs,pods")));
     }
 }

@@ -82,7 +82,7 @@ public final class OwnerAdvice {
 
     /** Returns how many nodes the group's pool lacks, unless its candidates are enough. */
     static Optional<Remedy> shortage(Situation s) {
-        var lacking = OwnerSelection.applies(s) ? OwnerSelection.shortage(s) : 0;
+        var lacking = OwnerSelection.shortage(s);
         return lacking == 0
                 ? Optional.empty()
                 : Optional.of(addNodes("Add " + (lacking == 1 ? "1 node that matches " : lacking + " nodes that match ")

@@ -51,8 +51,11 @@ public final class OwnerSelection {
                 && !(s.state().recorded() instanceof Recorded.Unreadable);
     }
 
-    /** Returns how many more nodes the pool needs for a full list of owners that exist and match the selector. */
+    /** Returns how many more nodes the pool needs for a full list of owners. Its other nodes are known only while an owner is sought. */
     public static int shortage(Situation s) {
+        if (need(s) != Need.ANY) {
+            return 0;
+        }
         var pool = s.state().surroundings().pool().nodes();
         var staying = Lists.filter(s.list(),
                 node -> pool.containsKey(node) && pool.get(node).matches() && !pool.get(node).leaving());

@@ -114,7 +114,8 @@ public final class Remedies {
         }
         if (!s.declared().accepts(Evidence.Kind.NodeDeleted)) {
             var accept = s.declared().kubectl().editGroup(
-                    "If a Node is deleted only after its machine is off, as in a cloud, add NodeDeleted to spec.fencing.evidence");
+                    "If a Node is deleted only after its machine is off, as in a cloud, add NodeDeleted to spec.fencing.evidence."
+                            + " That list replaces the default, which kubectl explain rg.spec.fencing.evidence shows");
             sentences.add(accept.text() + ". A FencingMethod without a nodeSelector can also fence a deleted node.");
             steps.add(accept);
         }
@@ -228,7 +229,7 @@ public final class Remedies {
     private static Remedy forget(Situation s, Instance instance) {
         return new Remedy(
                 "Only after you have verified that " + instance.pod()
-                        + " runs on no machine, remove its entry from the group's record",
+                        + " runs on no machine, remove its entry from the group's record, as a user in the chart value admission.exemptUsers",
                 s.declared().kubectl().run("edit configmap quorate-group-" + s.declared().name()));
     }
 

@@ -240,7 +240,7 @@ public final class StartBlockers {
             return Optional.of(Refusal.of(what(resource), Reason.SeveralPods,
                     pods.stream().map(ObservedPod::name).sorted().collect(Collectors.joining(", "))
                             + " are waiting at the scheduling gate, but only one pod may"
-                            + " start. Scale the workload down to one replica."));
+                            + " start. Make the workload remove the others."));
         }
         return otherGates(what(resource), pods.getFirst()).or(() -> unserved(s, what(resource)))
                 .or(() -> StartLoop.backoff(s, resource.name(), what(resource)));
