@@ -40,12 +40,12 @@ final class PodNeedsPlot implements Plot {
         var node = target.get().node;
         var group = groups.get(random.nextInt(groups.size()));
         switch (random.nextInt(4)) {
-            case 0 -> needs.inject(group, GroupFault.values()[random.nextInt(GroupFault.values().length)]);
+            case 0 -> needs.inject(group, List.of(GroupFault.values()).get(random.nextInt(GroupFault.values().length)));
             case 1 -> {
                 needs.restore(group);
                 needs.repair(node);
             }
-            default -> needs.inject(node, NodeFault.values()[random.nextInt(NodeFault.values().length)]);
+            default -> needs.inject(node, List.of(NodeFault.values()).get(random.nextInt(NodeFault.values().length)));
         }
         world.tell(() -> "what pods need changes for " + group + " or on " + node + ", which has " + needs.fault(node));
         return true;

@@ -99,7 +99,7 @@ class PodNeedsTest {
         var node = "n" + (1 + random.nextInt(5));
         var visible = Stream.of(NodeFault.values()).filter(fault -> !fault.isHidden()).toList();
         switch (random.nextInt(5)) {
-            case 0 -> needs.inject("db", GroupFault.values()[random.nextInt(GroupFault.values().length)]);
+            case 0 -> needs.inject("db", List.of(GroupFault.values()).get(random.nextInt(GroupFault.values().length)));
             case 1 -> needs.restore("db");
             case 2 -> needs.repair(node);
             default -> needs.inject(node, visible.get(random.nextInt(visible.size())));
