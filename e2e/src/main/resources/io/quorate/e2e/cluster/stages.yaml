@@ -61,7 +61,7 @@ spec:
         type: {{ .type | Quote }}
       {{ end }}
 ---
-# A bound pod runs, and runs again after a reboot.
+# A bound pod runs, and runs again after a reboot. With the label never-start, it stays Pending.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:
@@ -79,6 +79,9 @@ spec:
       values: ["Pending", "Running"]
     - key: '.status.containerStatuses.[] | .state.running.startedAt'
       operator: DoesNotExist
+    - key: '.metadata.labels["kwok.quorate.io/never-start"]'
+      operator: NotIn
+      values: ["true"]
   next:
     statusTemplate: |
       {{ $now := Now }}

@@ -12,6 +12,7 @@ import io.quorate.e2e.fixture.Cli;
 import io.quorate.e2e.fixture.Cluster;
 import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.OnOwnCluster;
+import io.quorate.e2e.fixture.SampleVolumes;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.fixture.Sharded;
 import io.quorate.port.EvictionApi;
@@ -65,8 +66,8 @@ class DrainVerificationTest {
         var plane = scene.plane();
         var helmTest = plane.serviceAccountKubeconfig(Cluster.INSTALLED, "quorate");
         scene.kubectl("delete", "rolebinding", "editor");
-        scene.create(LIMITED_USER, PinnedVolume.manifests("kubernetes.io/hostname", "$1"),
-                STATEFUL_SET + PinnedVolume.IN_POD_TEMPLATE, POOL_GROUP);
+        scene.create(LIMITED_USER, SampleVolumes.pinned("kubernetes.io/hostname", "$1"),
+                STATEFUL_SET + SampleVolumes.IN_POD_TEMPLATE, POOL_GROUP);
         assertOperatorCannotEvictARealPod(scene);
 
         try (var _ = operator(scene, AT_ANOTHER_PORT)) {

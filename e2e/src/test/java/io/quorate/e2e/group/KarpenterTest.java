@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Event;
 import io.quorate.e2e.cluster.Installation;
 import io.quorate.e2e.fixture.OnCluster;
+import io.quorate.e2e.fixture.SampleVolumes;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.fixture.TestWebhook;
 import io.quorate.e2e.kwok.KwokNode;
@@ -67,10 +68,10 @@ class KarpenterTest {
     void the_example_gets_its_nodes_and_follows_them_when_they_drift(Scene scene) throws IOException {
         var karpenter = start(scene, Path.of(System.getProperty("karpenter")));
         try (var _ = new TestWebhook(scene.plane(), Installation.drainWebhookPort(scene.plane()))) {
-            scene.create(GENERAL_POOL, PinnedVolume.manifests(ZONE_LABEL, ZONE),
+            scene.create(GENERAL_POOL, SampleVolumes.pinned(ZONE_LABEL, ZONE),
                     Files.readString(Path.of("../examples/node-pool.yaml")).replace("orders", "db")
                             .replace("zone-a", ZONE)
-                            .replace("/db:1\n", "/db:1\n" + PinnedVolume.IN_POD_TEMPLATE));
+                            .replace("/db:1\n", "/db:1\n" + SampleVolumes.IN_POD_TEMPLATE));
             scene.operator();
             for (var generation = 1; generation <= 3; generation++) {
                 scene.create(POOL.formatted(generation));
@@ -87,7 +88,7 @@ class KarpenterTest {
             scene.until("the pool has three nodes", s -> runMachines(s) && machines.size() == 3);
 
             assertThat(scene.owners()).containsExactlyInAnyOrderElementsOf(machines.keySet());
-            assertThat(scene.pod().getSpec().getVolumes()).anyMatch(v -> v.getPersistentVolumeClaim() != null);
+            assertThat(scene.kubectl("get", "pod", "db-0", "-o", "yaml")).contains("claimName: data");
             assertThat(scene.client().nodes().withLabel("karpenter.sh/nodepool").list().getItems())
                     .allSatisfy(n -> assertThat(n.getMetadata().getLabels()).containsEntry("pool", "db")
                             .containsEntry(ZONE_LABEL, ZONE));

@@ -47,6 +47,19 @@ class PoolRollbackTest {
     }
 
     @Test
+    void version_0_2_0_manages_a_group_only_once_its_unhealthy_conditions_are_removed(Scene scene, @TempDir Path dir)
+            throws IOException {
+        scene.create(Scene.GROUP.replace("12s}", "12s, unhealthyConditions: [{type: StorageLost}]}"),
+                Scene.STATEFUL_SET);
+
+        try (var _ = start(scene, ReleasedOperator.of(ReleasedOperator.V0_2_0, dir))) {
+            assertThat(scene.awaitReason("Stalled", "SpecUnreadable")).contains("spec.failover.unhealthyConditions");
+            scene.create(Scene.GROUP);
+            scene.awaitActive(1);
+        }
+    }
+
+    @Test
     void version_0_2_0_moves_a_group_among_the_owners_that_this_version_selected(Scene scene, @TempDir Path dir)
             throws IOException {
         var released = ReleasedOperator.of(ReleasedOperator.V0_2_0, dir);

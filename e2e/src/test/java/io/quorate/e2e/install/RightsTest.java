@@ -12,6 +12,7 @@ import io.quorate.e2e.fixture.FencingSteps;
 import io.quorate.e2e.fixture.HelmChart;
 import io.quorate.e2e.fixture.OnOwnCluster;
 import io.quorate.e2e.fixture.Right;
+import io.quorate.e2e.fixture.SampleVolumes;
 import io.quorate.e2e.fixture.Scene;
 import io.quorate.e2e.fixture.Sharded;
 import io.quorate.e2e.fixture.TestOperator;
@@ -34,6 +35,8 @@ class RightsTest {
 
     /** By whom they are asked for instead. */
     private static final Map<Right, String> NEVER_REQUESTED = Map.of(
+            new Right("", "get", "storage.k8s.io/csinodes"),
+            "the drain webhook, and a reconciliation after a failed write",
             new Right("", "update", "quorate.io/resourcegroups/finalizers"),
             "the API server, where it runs with OwnerReferencesPermissionEnforcement (OpenShift does)",
             new Right("", "update", "quorate.io/nodefences/finalizers"),
@@ -120,6 +123,23 @@ class RightsTest {
             spec: {group: nobody, to: $1, until: "2026-01-01T00:00:00Z", ttlSecondsAfterFinished: 0}
             """;
 
+    /** A pod that never starts, and refers to each kind of object that the preflight check reads. */
+    private static final String DEPENDENCIES = """
+            apiVersion: resource.k8s.io/v1
+            kind: DeviceClass
+            metadata: {name: $0}
+            spec: {extendedResourceName: example.com/gpu}
+            ---
+            """ + Scene.as("needy", GROUP + "---\n"
+            + STATEFUL_SET.replace("image: none", "image: none, resources: {limits: {example.com/gpu: 1}}")) + """
+                  resourceClaims: [{name: shared, resourceClaimName: none}, {name: own, resourceClaimTemplateName: none}]
+                  volumes:
+                  - name: scratch
+                    ephemeral:
+                      volumeClaimTemplate:
+                        spec: {storageClassName: none, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+            """;
+
     @Test
     void each_right_that_the_chart_grants_is_used_and_none_is_missing(Scene scene)
             throws IOException {
@@ -136,6 +156,8 @@ class RightsTest {
                 Clock.systemUTC());
         scene.until("all runs at home, and is known to",
                 s -> runs(s, 1) && s.condition("Ready").orElseThrow().getStatus().equals("True"));
+
+        exercisePreflight(scene);
 
         scene.kubectl("patch", "pod", "db-0", "--type=json", "-p",
                 "[{\"op\":\"add\",\"path\":\"/metadata/finalizers/-\",\"value\":\"example.com/backup\"}]");
@@ -191,6 +213,16 @@ class RightsTest {
         used.removeIf(right -> right.what().startsWith("authorization.k8s.io/"));
         used.removeIf(right -> narrow.stream().anyMatch(r -> r.covers(right)));
         assertThat(used).as("used, and not granted where the namespace is named").isEmpty();
+    }
+
+    private static void exercisePreflight(Scene scene) {
+        scene.create(SampleVolumes.DISK, SampleVolumes.OTHER_USER, DEPENDENCIES, Scene.as("sharing", GROUP),
+                Scene.as("sharing", STATEFUL_SET) + SampleVolumes.IN_POD_TEMPLATE);
+        scene.awaitActive("sharing", 1);
+        scene.awaitReason("needy", "Stalled", "DependencyMissing");
+        assertThat(scene.group("needy").getStatus().advice()).extracting(advice -> advice.text().split(" ", -1)[1])
+                .contains("StorageClass", "ResourceClaim", "ResourceClaimTemplate");
+        scene.kubectl("delete", "statefulset/needy", "statefulset/sharing", "pod/editor", "rg/needy", "rg/sharing");
     }
 
     private static boolean runs(Scene scene, int number) {
