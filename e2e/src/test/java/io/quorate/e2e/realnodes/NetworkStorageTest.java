@@ -118,8 +118,12 @@ class NetworkStorageTest {
             machine.muteExceptFor(server.node());
 
             var leftBySuccessors = groups.awaitFailoverAndStop();
-            assertThat(groups.all()).allSatisfy(
-                    group -> assertThat(flushedPods()).anyMatch(line -> line.contains(group.oldInstance())));
+            assertThat(machine.running())
+                    .as("the machine runs. A reset is safe, and happens if this host is too busy for the flush")
+                    .isTrue();
+            assertThat(groups.all()).as(() -> "neither flushed nor reset. The guard logged: " + machine.logsOf("guard"))
+                    .allSatisfy(
+                            group -> assertThat(flushedPods()).anyMatch(line -> line.contains(group.oldInstance())));
             machine.unmute();
             assertThat(groups.awaitCleanup()).isEqualTo(leftBySuccessors);
             assertThat(machine.running()).isTrue();
