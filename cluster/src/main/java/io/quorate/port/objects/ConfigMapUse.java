@@ -33,7 +33,8 @@ public record ConfigMapUse(String name, List<String> keys) {
         return Stream.concat(
                 Stream.ofNullable(volume.getConfigMap())
                         .flatMap(map -> required(map.getName(), map.getOptional(), keys(map.getItems()))),
-                Stream.ofNullable(volume.getProjected()).flatMap(projected -> projected.getSources().stream())
+                Stream.ofNullable(volume.getProjected()).flatMap(projected -> Stream.ofNullable(projected.getSources()))
+                        .flatMap(List::stream)
                         .flatMap(source -> Stream.ofNullable(source.getConfigMap()))
                         .flatMap(map -> required(map.getName(), map.getOptional(), keys(map.getItems()))));
     }

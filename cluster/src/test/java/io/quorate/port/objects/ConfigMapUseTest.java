@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,6 +24,12 @@ class ConfigMapUseTest {
         assertThat(uses(spec.formatted("")))
                 .containsExactly(new ConfigMapUse("settings", key == null ? List.of() : List.of(key)));
         assertThat(uses(spec.formatted(", optional: true"))).isEmpty();
+    }
+
+    /** The API server serves {@code projected: {}} in this form. */
+    @Test
+    void a_projected_volume_may_have_no_sources() {
+        assertThat(uses("volumes: [{projected: {sources: null}}]")).isEmpty();
     }
 
     private static List<ConfigMapUse> uses(String spec) {
