@@ -201,9 +201,7 @@ public sealed class CachingReader implements ApiReader permits CachingApi {
 
     @Override
     public Optional<CSINode> csiNode(String name) {
-        return mode == ReadMode.LIVE
-                ? get(CSINode.class, null, name, () -> live.csiNode(name))
-                : informers().csiNode(name);
+        return informers().csiNode(name);
     }
 
     @Override

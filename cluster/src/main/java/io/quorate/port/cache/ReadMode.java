@@ -9,7 +9,7 @@ package io.quorate.port.cache;
  * safety must be planned in a live pass; {@code Reconciliation} enforces that.
  *
  * <p>
- * In every mode, node Leases are read from the API server, and FencingMethods from the informer cache.
+ * In every mode, node Leases are read from the API server, and FencingMethods and CSINodes from the informer cache.
  */
 public enum ReadMode {
 
@@ -17,7 +17,7 @@ public enum ReadMode {
     LIVE,
 
     /**
-     * Used when a cached pass has found work to do. Like {@link #LIVE}, except that these come from the informer caches: CSINodes, the list of
+     * Used when a cached pass has found work to do. Like {@link #LIVE}, except that these come from the informer caches: the list of
      * NodeFences, the records of owners on which the group has nothing, and the workloads if the informer has the group's current pods.
      */
     LIVE_AFTER_EVENT,

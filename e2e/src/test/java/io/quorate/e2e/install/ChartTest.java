@@ -80,7 +80,10 @@ class ChartTest {
             });
         });
         assertThat(resources(one(made, ClusterRole.class, "quorate-operator").getRules())).contains("pods",
-                "resourcegroups").doesNotContain("volumeattachments");
+                "resourcegroups");
+        assertThat(one(made, ClusterRole.class, "quorate-operator").getRules())
+                .filteredOn(rule -> rule.getResources().contains("volumeattachments"))
+                .flatExtracting(PolicyRule::getVerbs).containsExactly("get");
         assertThat(all(made, Role.class, "quorate-operator")).isEmpty();
         assertThat(OF_PODS).allSatisfy(p -> assertThat(selected(made, p)).isEmpty());
         assertThat(OF_RECORDS).allSatisfy(p -> assertThat(selected(made, p)).isEmpty());

@@ -36,7 +36,7 @@ class RightsTest {
     /** By whom they are asked for instead. */
     private static final Map<Right, String> NEVER_REQUESTED = Map.of(
             new Right("", "get", "storage.k8s.io/csinodes"),
-            "the drain webhook, and a reconciliation after a failed write",
+            "the drain webhook, whose replica may have no informers",
             new Right("", "update", "quorate.io/resourcegroups/finalizers"),
             "the API server, where it runs with OwnerReferencesPermissionEnforcement (OpenShift does)",
             new Right("", "update", "quorate.io/nodefences/finalizers"),
