@@ -21,7 +21,7 @@ public final class StartFailures {
             "^0/\\d+ nodes are available: (?!\\d|node\\(s\\))|unbound immediate PersistentVolumeClaims|persistentvolumeclaim \"");
     /** The kubelet's words for an object that is missing or wrong. */
     private static final Pattern NOT_THE_NODE = Pattern.compile(
-            "(secret|configmap) \"[^\"]*\" not found|couldn't find key|non-existent (secret|config) key|manifest unknown|InvalidImageName|CreateContainerConfigError|code = NotFound desc = failed to pull");
+            "(secret|configmap) \"[^\"]*\" not found|couldn't find key|non-existent (secret|config) key|manifest unknown|InvalidImageName|has runAsNonRoot|code = NotFound desc = failed to pull(?!.*no match for platform)");
     private static final Set<String> FAILED_CONTAINER = Set.of("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull",
             "InvalidImageName", "ImageInspectError",
             "CreateContainerConfigError", "CreateContainerError");

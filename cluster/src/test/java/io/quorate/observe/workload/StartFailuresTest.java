@@ -41,7 +41,9 @@ class StartFailuresTest {
             ImagePullBackOff           | i/o timeout                                  | Normal BackOff pulling | SETUP
             ErrImagePull               | code = NotFound desc = failed to pull image  | Warning Failed to pull | EVERYWHERE
             ImagePullBackOff           | i/o timeout                                  | Normal Pulling image   | -
-            CreateContainerConfigError | no such key                                  | Warning Failed again   | EVERYWHERE
+            ErrImagePull               | code = NotFound desc = failed to pull: no match for platform | Warning Failed to pull | SETUP
+            CreateContainerConfigError | secret "tls" not found                       | Warning Failed again   | EVERYWHERE
+            CreateContainerConfigError | failed to prepare subPath for volumeMount    | Warning Failed again   | SETUP
             CrashLoopBackOff           | back-off 5m0s                                | Warning BackOff again  | -
             """)
     void a_container_that_cannot_be_created_counts_unless_its_image_is_being_pulled(String reason, String message,
