@@ -38,7 +38,7 @@ public final class UnhealthyNodes {
             return owners;
         }
         var runs = Lists.any(record.unsettled(),
-                i -> state.pod(i.podUid()).filter(pod -> pod.node().isPresent() && !pod.deleted()).isPresent());
+                i -> state.pod(i.podUid()).filter(pod -> pod.ready() && !pod.deleted()).isPresent());
         var alternative = Lists.any(owners, owner -> !isUnhealthy(state, owner.node())
                 && (owner.takeOver() == Owner.TakeOver.READY || (owner.takeOver() == Owner.TakeOver.ACTIVE && runs)));
         return owners.stream()
