@@ -87,7 +87,7 @@ final class PoolReading {
                         .map(owner -> Vacancy.relevant(situation, situation.state().node(owner).room().preference()))
                         .max(Comparator.naturalOrder()).orElse(Preference.MET);
                 yield node -> Vacancy.relevant(situation, judge.preferences().of(node)).isBetterThan(worst)
-                        && judge.suits(node);
+                        && !judge.problems().hasChanged(node, situation.state().now()) && judge.suits(node);
             }
             case NONE -> _ -> false;
         };

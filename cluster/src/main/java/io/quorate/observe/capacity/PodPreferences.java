@@ -68,12 +68,18 @@ public final class PodPreferences {
                 .map(PodAffinity::getPreferredDuringSchedulingIgnoredDuringExecution).orElse(List.of());
         var apart = affinity.map(Affinity::getPodAntiAffinity)
                 .map(PodAntiAffinity::getPreferredDuringSchedulingIgnoredDuringExecution).orElse(List.of());
-        return Stream.of(near.stream().map(term -> rule(term, true)), apart.stream().map(term -> rule(term, false)),
+        return Stream.of(rules(near, true), rules(apart, false),
                 spec.getTopologySpreadConstraints().stream()
                         .filter(spread -> "ScheduleAnyway".equals(spread.getWhenUnsatisfiable()))
                         .map(spread -> new PeerRule(spread.getTopologyKey(), SPREAD_WEIGHT, false,
                                 count(List.of(), spread.getLabelSelector(), spread.getTopologyKey()))))
                 .flatMap(rules -> rules);
+    }
+
+    /** Leaves out the terms that select namespaces, because the operator may not list those. */
+    private Stream<PeerRule> rules(List<WeightedPodAffinityTerm> terms, boolean attracts) {
+        return terms.stream().filter(term -> term.getPodAffinityTerm().getNamespaceSelector() == null)
+                .map(term -> rule(term, attracts));
     }
 
     private PeerRule rule(WeightedPodAffinityTerm weighted, boolean attracts) {

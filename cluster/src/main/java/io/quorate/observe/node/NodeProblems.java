@@ -7,6 +7,7 @@ import io.quorate.api.v1alpha1.ResourceGroup;
 import io.quorate.api.v1alpha1.UnhealthyConditionSpec;
 import io.quorate.core.state.NodeProblem;
 import io.quorate.observe.policy.Durations;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
 
 /** Matches a node's conditions against a group's {@code spec.failover.unhealthyConditions}. */
 public record NodeProblems(List<UnhealthyConditionSpec> listed) {
+
+    private static final Duration SOAK_TIME = Duration.ofMinutes(30);
 
     public static NodeProblems of(ResourceGroup group) {
         return new NodeProblems(Optional.ofNullable(group.getSpec().failover()).map(FailoverSpec::unhealthyConditions)
@@ -34,6 +37,13 @@ public record NodeProblems(List<UnhealthyConditionSpec> listed) {
                         Optional.ofNullable(c.getLastTransitionTime()).map(Instant::parse).orElse(Instant.EPOCH)
                                 .plus(Durations.parse(Objects.requireNonNullElse(spec.duration(), "30s"))))))
                 .min(Comparator.comparing(NodeProblem::leaveAt));
+    }
+
+    /** Returns whether a listed condition has changed lately, and so may be flapping. */
+    public boolean hasChanged(Node node, Instant now) {
+        return conditions(node).filter(c -> listed.stream().anyMatch(spec -> spec.type().equals(c.getType())))
+                .flatMap(c -> Stream.ofNullable(c.getLastTransitionTime())).map(Instant::parse)
+                .anyMatch(now.minus(SOAK_TIME)::isBefore);
     }
 
     /** Returns the part of a node's conditions that {@link #on} may read. */
