@@ -213,9 +213,9 @@ class PoliciesTest {
     @Test
     @Sharded
     void what_is_declared_anew_holds_from_then_on_and_disturbs_nothing(Scene scene) {
+        scene.fill(2, "4");
         scene.active(STATEFUL_SET);
         var first = scene.pod().getMetadata().getUid();
-        scene.fill(2, "4");
 
         scene.create(GROUP.replace("{gracePeriod: 12s}", "{gracePeriod: 15s, policy: LeastLoaded}") + """
                   priority: 5
