@@ -79,7 +79,8 @@ class PlacementTest {
 
         assertThat(owner(scene, 1).message())
                 .isEqualTo("The group's pods cannot be scheduled on " + scene.node(1).name()
-                        + " (volume " + scene.node(2).name() + "-disk is not accessible from the node).");
+                        + " (volume " + scene.node(2).name() + "-disk is accessible only from nodes that match"
+                        + " kubernetes.io/hostname=" + scene.node(2).name() + "|" + scene.node(3).name() + ").");
         scene.kubectl("delete", "pv", "$2-disk", "--wait=false");
     }
 
