@@ -243,10 +243,10 @@ spec:
   resources: [cronjobs] # to find a CronJob that has not created a Job yet
   verbs: [list]
 - apiGroups: [""]
-  resources: [persistentvolumeclaims]
-  verbs: [get, list, watch]
+  resources: [persistentvolumeclaims] # to notice at once that a claim is being deleted
+  verbs: [list, watch]
 - apiGroups: [""]
-  resources: [services] # objects that a group references; for other kinds, see quorate-watched
+  resources: [services, persistentvolumeclaims] # objects that a group references; for other kinds, see quorate-watched
   verbs: [get]
 - apiGroups: [resource.k8s.io]
   resources: [resourceclaims, resourceclaimtemplates] # to check before a move that they exist

@@ -262,7 +262,7 @@ rules:
   verbs: [get, patch]
 - apiGroups: [storage.k8s.io]
   resources: [volumeattachments]
-  verbs: [delete]
+  verbs: [get, delete]
 - apiGroups: [""]
   resources: [nodes/status] # the policy quorate-operator-nodes limits this
   verbs: [patch]
